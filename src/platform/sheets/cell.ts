@@ -5,17 +5,35 @@ import type {Day} from '../thai/day.ts'
 /** A cell that is shown as a date. */
 export type DateCell = {date: Day}
 
-/** A cell without a readable value: an error, a formula that was never calculated, or a date that does not exist. */
-export type BadCell = {bad: 'error' | 'formula' | 'date'; text: string}
+/**
+ * A cell without a readable value: an error, a formula that was never calculated, a date that does not exist, or bytes
+ * that are no text.
+ */
+export type BadCell = {bad: 'error' | 'formula' | 'date' | 'bytes'; text: string}
 
 /** Null is an empty cell. Text is as in the file, not cleaned. A number is one that is not shown as a date. */
 export type Cell = null | string | number | DateCell | BadCell
 
-/** `row` is the number that a spreadsheet shows. Rows without any value are left out. */
-export type Row = {row: number; cells: readonly Cell[]}
+/**
+ * `row` is the number that a spreadsheet shows. Rows without any value are left out. `hidden`: by hand or by a filter.
+ * `struck`: one of its values is crossed out.
+ */
+export type Row = {row: number; cells: readonly Cell[]; hidden?: true; struck?: true}
 
-/** `from1904`: days are counted from 1904, in case a number has to be read as one. */
-export type Sheet = {name: string; rows: readonly Row[]; from1904: boolean}
+/** Cells shown as one, whose value stands in the first. Rows as shown (from 1), columns from 0, both ends included. */
+export type Merge = {top: number; left: number; bottom: number; right: number}
+
+export type Sheet = {
+  name: string
+  rows: readonly Row[]
+  /** Days are counted from 1904, in case a number has to be read as one. */
+  from1904: boolean
+  merges?: readonly Merge[]
+  /** From 0. */
+  hiddenColumns?: readonly number[]
+  /** A hidden sheet is not read, and has no rows. */
+  hidden?: true
+}
 
 export const isDateCell = (cell: Cell): cell is DateCell => typeof cell === 'object' && cell !== null && 'date' in cell
 

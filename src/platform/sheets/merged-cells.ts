@@ -1,9 +1,6 @@
 // In merged cells only the first one is visible, so only its value counts, whatever the others still hold.
-import type {Cell, Row} from './cell.ts'
+import type {Cell, Merge, Row} from './cell.ts'
 import {corrupt} from './limits.ts'
-
-/** Rows as shown (from 1) and columns from 0, both ends included. */
-export type Merge = {top: number; left: number; bottom: number; right: number}
 
 const mostSteps = 10_000_000
 

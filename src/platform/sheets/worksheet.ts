@@ -1,8 +1,8 @@
 // Reads the cells of one sheet, row by row.
-import type {Cell, Row} from './cell.ts'
+import type {Cell, Merge, Row} from './cell.ts'
 import {cellOf, type SheetContext} from './cell-value.ts'
 import {corrupt, type Limits, tooManyColumns, tooManyRows} from './limits.ts'
-import {type Merge, readMerge, withoutHidden} from './merged-cells.ts'
+import {readMerge, withoutHidden} from './merged-cells.ts'
 import {textCollector} from './shared-strings.ts'
 import {attribute, scanXml, type XmlSink} from './xml.ts'
 
