@@ -2,13 +2,19 @@
 import type {Cell} from './cell.ts'
 import {plainDigits} from './cell.ts'
 import {corrupt} from './limits.ts'
-import {showInPattern} from './number-format.ts'
+import {type NumberFormat, showInPattern} from './number-format.ts'
 import {isoDay, serialDay} from './serial-day.ts'
 import {unescapeText} from './shared-strings.ts'
 import type {Styles} from './styles.ts'
 
 /** What the cells of a sheet refer to. `kept` holds the texts written in the cells themselves that were met so far. */
-export type SheetContext = {strings: readonly string[]; styles: Styles; from1904: boolean; kept: Map<string, string>}
+export type SheetContext = {
+  strings: readonly string[]
+  struckStrings: ReadonlySet<number>
+  styles: Styles
+  from1904: boolean
+  kept: Map<string, string>
+}
 
 const mostKept = 10_000
 
@@ -17,7 +23,7 @@ const mostKept = 10_000
  */
 export function cellOf(
   type: string | null,
-  style: string,
+  format: NumberFormat | undefined,
   value: string | null,
   formula: string | null,
   context: SheetContext,
@@ -30,7 +36,7 @@ export function cellOf(
   if (type === 'b') return value === '1' || value === 'true' ? 'TRUE' : 'FALSE'
   if (type === 'e') return {bad: 'error', text: value}
   if (type === 'd') return isoDay(value)
-  return numberCell(Number(value), context.styles[Number(style)], context.from1904, value)
+  return numberCell(Number(value), format, context.from1904, value)
 }
 
 function sharedText(value: string, strings: readonly string[]): Cell {
@@ -39,16 +45,18 @@ function sharedText(value: string, strings: readonly string[]): Cell {
   return text === '' ? null : text
 }
 
-function numberCell(number: number, format: Styles[number] | undefined, from1904: boolean, written: string): Cell {
+/** A number as its format means it. */
+export function numberCell(number: number, format: NumberFormat | undefined, from1904: boolean, written: string): Cell {
   if (!Number.isFinite(number)) return {bad: 'error', text: written}
   if (format?.isDate) return serialDay(number, from1904, format.isBuddhist)
+  if (format?.isPercent && Number.isFinite(number * 100)) return `${plainDigits(number * 100)}%`
   if (format?.pattern && Number.isInteger(number) && number >= 0)
     return showInPattern(plainDigits(number), format.pattern)
   return number
 }
 
 /** The same few words occur in thousands of cells, so one copy serves them all. */
-function keptText(text: string, kept: Map<string, string>): string {
+export function keptText(text: string, kept: Map<string, string>): string {
   const known = kept.get(text)
   if (known !== undefined) return known
   const own = ownCopy(text)

@@ -1,57 +1,36 @@
 // Reads CSV files (RFC 4180) as spreadsheets and old systems write them.
 import {Refusal} from '../refusal.ts'
-import type {Row, Sheet} from './cell.ts'
-import {type Limits, tooManyColumns, tooManyRows} from './limits.ts'
+import type {Sheet} from './cell.ts'
+import {decodeText, textCell} from './encoding.ts'
+import type {Limits} from './limits.ts'
+import {findSeparator} from './separator.ts'
+import {SheetBuilder} from './sheet-builder.ts'
 
-export type Separator = ',' | ';' | '\t'
+type Separator = string | null
 
-const separators: readonly Separator[] = [',', ';', '\t']
 const quote = '"'
+const separatorLine = /^"?sep=([^"\r\n])"?\1*(?:\r\n?|\n)/i
 
 /**
- * Reads UTF-8, with or without byte order mark; anything else is read as Windows-874. The separator is the comma,
- * semicolon or tab that splits the first line into most headings known to `isHeading`. Rows are numbered as in a
- * spreadsheet: a line break within quotes starts no row, an empty line is one.
+ * Rows are numbered as in a spreadsheet: an empty line is a row; a line break within quotes starts none, and a first
+ * line `sep=;` is none.
  */
-export function parseCsv(
-  bytes: Uint8Array,
-  isHeading: (text: string) => boolean,
-  limits: Pick<Limits, 'rows' | 'columns'>,
-): Sheet {
-  const text = decode(bytes)
-  const separator = findSeparator(text, isHeading)
-  const rows: Row[] = []
-  for (const {row, cells} of records(text, separator)) {
-    if (cells.every((cell) => cell === '')) continue
-    if (rows.length === limits.rows) throw tooManyRows(limits.rows)
-    if (cells.length > limits.columns && cells.slice(limits.columns).some((cell) => cell !== ''))
-      throw tooManyColumns(limits.columns)
-    rows.push({row, cells: cells.map((cell) => (cell === '' ? null : cell))})
+export function csvSheets(bytes: Uint8Array, most: Limits): Sheet[] {
+  const whole = decodeText(bytes)
+  const [line = '', named] = separatorLine.exec(whole) ?? []
+  const text = whole.slice(line.length)
+  const built = new SheetBuilder(most)
+  for (const {row, cells} of records(text, named ?? findSeparator(text))) {
+    for (let at = 0; at < cells.length; at += 1) built.add(at, textCell(cells[at]!))
+    built.endRow(row)
   }
-  return {name: '', rows, from1904: false}
+  built.endSheet('')
+  return built.sheets
 }
 
-function decode(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder('utf-8', {fatal: true}).decode(bytes)
-  } catch {
-    return new TextDecoder('windows-874').decode(bytes)
-  }
-}
-
-/** The separator of the heading line; of equals, the first. */
-function findSeparator(text: string, isHeading: (text: string) => boolean): Separator {
-  const known = (separator: Separator) => firstRecord(text, separator).filter(isHeading).length
-  return separators.reduce((best, each) => (known(each) > known(best) ? each : best))
-}
-
-function firstRecord(text: string, separator: Separator): string[] {
-  try {
-    return records(text, separator).next().value?.cells ?? []
-  } catch {
-    return []
-  }
-}
+/** The one sheet of `csvSheets`. */
+export const parseCsv = (bytes: Uint8Array, _isHeading: (text: string) => boolean, most: Limits): Sheet =>
+  csvSheets(bytes, most)[0]!
 
 type Record = {row: number; cells: string[]}
 
@@ -61,9 +40,9 @@ function* records(text: string, separator: Separator): Generator<Record, void> {
   for (let row = 1; at < text.length; row += 1) {
     const cells: string[] = []
     for (;;) {
-      const field = text[at] === quote ? quotedField(text, at, row) : {value: '', end: at}
+      const field = text[at] === quote ? quotedField(text, at, row) : textFormula(text, at)
       const end = fieldEnd(text, field.end, separator)
-      cells.push(withoutGuard(field.value + text.slice(field.end, end)))
+      cells.push(meant(field.value + text.slice(field.end, end)))
       at = end + 1
       if (text[end] !== separator) break
     }
@@ -91,8 +70,21 @@ function quotedField(text: string, start: number, row: number): {value: string; 
   }
 }
 
+const formulaOfText = /="[^"\r\n]*"/y
+
+/** `="25,470"` is one field, whatever stands between its quotes. */
+function textFormula(text: string, start: number): {value: string; end: number} {
+  if (text[start] !== '=') return {value: '', end: start}
+  formulaOfText.lastIndex = start
+  const value = formulaOfText.exec(text)?.[0] ?? ''
+  return {value, end: start + value.length}
+}
+
 /**
- * Our own exports put an apostrophe before text that a spreadsheet would take for a formula; it does not belong to the
- * value.
+ * Our own exports put an apostrophe before text that a spreadsheet would take for a formula, and other systems write
+ * `="0011"` to keep the zeros. Neither belongs to the value.
  */
-const withoutGuard = (value: string): string => (/^'+[=+\-@\t\r]/.test(value) ? value.slice(1) : value)
+function meant(value: string): string {
+  if (value[0] === '=') return /^="([^"]*)"$/.exec(value)?.[1] ?? value
+  return value[0] === "'" && /^'+[=+\-@\t\r]/.test(value) ? value.slice(1) : value
+}

@@ -1,8 +1,22 @@
 // Finds the kind of a file from its content, because names can be wrong.
 import {Refusal} from '../refusal.ts'
+import {decodeText, utf16Of} from './encoding.ts'
 import {encrypted} from './limits.ts'
 
-export type SheetKind = 'xlsx' | 'csv'
+/** The ending under which a file is stored. A web table is an `xls`, so that a spreadsheet opens it and no browser. */
+export type SheetKind = 'xlsx' | 'csv' | 'ods' | 'xls' | 'xlsb' | 'xml'
+
+export const mediaTypes: Record<SheetKind, string> = {
+  xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  csv: 'text/csv',
+  ods: 'application/vnd.oasis.opendocument.spreadsheet',
+  xls: 'application/vnd.ms-excel',
+  xlsb: 'application/vnd.ms-excel.sheet.binary.macroEnabled.12',
+  xml: 'application/vnd.ms-excel',
+}
+
+/** For the `accept` attribute of a file field. */
+export const acceptedSheets = '.xlsx,.xls,.xlsb,.ods,.csv,.tsv,.txt,.xml'
 
 const zipMarks = ['504b0304', '504b0506']
 const oldOfficeMark = 'd0cf11e0a1b11ae1'
@@ -24,15 +38,15 @@ export async function sheetKind(bytes: Uint8Array): Promise<SheetKind> {
   const begins = file.subarray(0, 8).toString('hex')
   if (zipMarks.some((mark) => begins.startsWith(mark))) return 'xlsx'
   if (begins === oldOfficeMark) throw file.includes(encryptedPackage) ? encrypted() : refused('oldWorkbook')
-  if (/^(fffe|feff)/.test(begins)) throw refused('utf16')
-  if (!isText(file)) throw await otherKind(file)
-  const text = file.subarray(0, 512).toString('latin1')
+  const head = file.subarray(0, looked)
+  const text = decodeText(head)
+  if (!isText(utf16Of(head) ? Buffer.from(text) : head)) throw await otherKind(file)
   if (text.startsWith('{\\rtf') || text.startsWith('%PDF-')) throw await otherKind(file)
-  if (markup.test(text.replace('\u00ef\u00bb\u00bf', ''))) throw refused('markup')
+  if (markup.test(text)) throw refused('markup')
   return 'csv'
 }
 
-const isText = (file: Buffer) => !file.subarray(0, looked).some((byte) => unreadableBytes.has(byte))
+const isText = (file: Buffer) => !file.some((byte) => unreadableBytes.has(byte))
 
 /** The library that knows many kinds is loaded only for a file that is refused. */
 async function otherKind(file: Buffer): Promise<Refusal> {

@@ -1,19 +1,38 @@
 // The limits of a file. Sizes are counted while reading; what the file says about itself is not trusted.
-import {Refusal} from '../refusal.ts'
+import {type Message, Refusal} from '../refusal.ts'
 
 const megabyte = 1024 * 1024
 
 export const limits = {
   fileBytes: 64 * megabyte,
+  /** `.xls` and `.xlsb`, which are held in memory whole. */
+  binaryBytes: 16 * megabyte,
   inflatedBytes: 500 * megabyte,
+  /** Rows with a value, of all visible sheets together. */
   rows: 200_000,
   columns: 200,
+  sheets: 200,
   /** A cell holds at most 32,767 characters and a row 200 cells, so a longer run of characters is no workbook. */
   runOfCharacters: 8 * megabyte,
   workerMemoryMb: 640,
 } as const
 
 export type Limits = {readonly [Name in keyof typeof limits]: number}
+
+/** No spreadsheet shows a row below this one. */
+export const lastRow = 1_048_576
+
+/** The kinds of file and their limits in one sentence, for a page that asks for a table. */
+export const limitsSaid = (rows: number = limits.rows): Message => ({
+  key: 'sheet.limits',
+  values: {
+    mb: limits.fileBytes / megabyte,
+    binaryMb: limits.binaryBytes / megabyte,
+    rows,
+    columns: limits.columns,
+    sheets: limits.sheets,
+  },
+})
 
 export const corrupt = () => new Refusal('invalid', {key: 'sheet.corrupt'})
 
@@ -23,6 +42,9 @@ export const tooManyRows = (rows: number) => new Refusal('too-large', {key: 'she
 
 export const tooManyColumns = (columns: number) =>
   new Refusal('too-large', {key: 'sheet.tooManyColumns', values: {columns}})
+
+export const tooManySheets = (sheets: number) =>
+  new Refusal('too-large', {key: 'sheet.tooManySheets', values: {sheets}})
 
 export const inflatesTooFar = (bytes: number) =>
   new Refusal('too-large', {key: 'sheet.inflatesTooFar', values: {mb: Math.round(bytes / megabyte)}})

@@ -1,10 +1,11 @@
-// What a number format does to a number: it shows a date, or a pattern of digits with leading zeros.
+// What a number format does to a number: it shows a date, a percentage, or a pattern of digits with leading zeros.
 
 export type NumberFormat = {
   /** Shown as a day, with or without a time. A time alone does not count. */
   isDate: boolean
   /** The year is shown in the Buddhist Era, 543 more than the year stored. */
   isBuddhist: boolean
+  isPercent: boolean
   /** `0000000000` or `000-000-0000`: zeros with dashes, spaces and dots between; null where digits are shown plainly. */
   pattern: string | null
 }
@@ -13,6 +14,7 @@ export type NumberFormat = {
 const builtInDates = new Set([
   14, 15, 16, 17, 22, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58, 71, 72, 73, 74, 77,
 ])
+const builtInPercents = new Set([9, 10, 67, 68])
 const builtInBuddhist = 81
 
 const thaiBuddhistCalendar = 7
@@ -21,6 +23,7 @@ const thaiBuddhistCalendar = 7
 export const builtInFormat = (id: number): NumberFormat => ({
   isDate: builtInDates.has(id) || id === builtInBuddhist,
   isBuddhist: id === builtInBuddhist,
+  isPercent: builtInPercents.has(id),
   pattern: null,
 })
 
@@ -30,7 +33,12 @@ export function readFormat(code: string): NumberFormat {
   const letters = positive.replace(/"[^"]*"|\\.|_.|\*.|\[[^\]]*\]/g, '').toLowerCase()
   const isDate =
     letters !== 'general' && (/[ydวดป]|bb/.test(letters) || (letters.includes('m') && !/[hs]/.test(letters)))
-  return {isDate, isBuddhist: isDate && isBuddhist(positive, letters), pattern: isDate ? null : digitPattern(positive)}
+  return {
+    isDate,
+    isBuddhist: isDate && isBuddhist(positive, letters),
+    isPercent: letters.includes('%'),
+    pattern: isDate ? null : digitPattern(positive),
+  }
 }
 
 /** `[$-107041E]` holds the calendar in the two digits before the last four; newer files write `[$-th-TH,107]`. */

@@ -1,21 +1,22 @@
 // Reads a workbook or CSV file in the thread in which it is called.
+import {Refusal} from '../refusal.ts'
 import type {Sheet} from './cell.ts'
-import {parseCsv} from './csv.ts'
+import {csvSheets} from './csv.ts'
 import {sheetKind} from './file-kind.ts'
 import {checkFileSize, type Limits, limits} from './limits.ts'
 import {parseWorkbook} from './parse-workbook.ts'
 
 /**
- * The first visible sheet of an `.xlsx`, or the rows of a `.csv`. `isHeading` recognises known headings, which reveal
- * the separator of a `.csv`. Large files belong in a worker: see `readSheet`.
+ * All worksheets in their order, at least one of them visible. Large files belong in a worker: see `readSheets`.
  * @throws Refusal too-large, invalid
  */
-export async function parseSheet(
-  bytes: Uint8Array,
-  isHeading: (text: string) => boolean = () => true,
-  most: Limits = limits,
-): Promise<Sheet> {
+export async function parseSheets(bytes: Uint8Array, most: Limits = limits): Promise<Sheet[]> {
   checkFileSize(bytes, most.fileBytes)
-  const kind = await sheetKind(bytes)
-  return kind === 'xlsx' ? parseWorkbook(bytes, most) : parseCsv(bytes, isHeading, most)
+  const sheets = (await sheetKind(bytes)) === 'xlsx' ? await parseWorkbook(bytes, most) : csvSheets(bytes, most)
+  if (sheets.every(({hidden}) => hidden)) throw new Refusal('invalid', {key: 'sheet.noVisibleSheet'})
+  return sheets
 }
+
+/** The first visible sheet. */
+export const parseSheet = async (bytes: Uint8Array, _isHeading?: (text: string) => boolean): Promise<Sheet> =>
+  (await parseSheets(bytes)).find(({hidden}) => !hidden)!

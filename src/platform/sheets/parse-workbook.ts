@@ -1,21 +1,31 @@
-// Reads the first visible sheet of an .xlsx workbook in the thread in which it is called.
+// Reads the sheets of an .xlsx workbook in the thread in which it is called.
 import type {Sheet} from './cell.ts'
-import type {Limits} from './limits.ts'
+import {type Limits, tooManySheets} from './limits.ts'
 import {readSharedStrings} from './shared-strings.ts'
+import {SheetBuilder} from './sheet-builder.ts'
 import {readStyles} from './styles.ts'
 import {findParts} from './workbook-parts.ts'
-import {readRows} from './worksheet.ts'
+import {worksheetSink} from './worksheet.ts'
+import {scanXml} from './xml.ts'
 import {openParts} from './zip-parts.ts'
 
 /** Hidden rows and columns are read too. @throws Refusal invalid when damaged or no workbook; too-large over a limit */
-export async function parseWorkbook(bytes: Uint8Array, limits: Limits): Promise<Sheet> {
+export async function parseWorkbook(bytes: Uint8Array, limits: Limits): Promise<Sheet[]> {
   const parts = await openParts(bytes, limits.inflatedBytes)
-  const {sheet, sharedStrings, styles, from1904} = await findParts(parts)
+  const {sheets, sharedStrings, styles, from1904} = await findParts(parts)
+  if (sheets.length > limits.sheets) throw tooManySheets(limits.sheets)
   const context = {
-    strings: sharedStrings ? await readSharedStrings(parts.read(sharedStrings)) : [],
+    ...(sharedStrings
+      ? await readSharedStrings(parts.read(sharedStrings))
+      : {strings: [], struckStrings: new Set<number>()}),
     styles: styles ? await readStyles(parts.read(styles)) : [],
     from1904,
     kept: new Map<string, string>(),
   }
-  return {name: sheet.name, rows: await readRows(parts.read(sheet.part), context, limits), from1904}
+  const built = new SheetBuilder(limits)
+  for (const {name, part, hidden} of sheets) {
+    if (!hidden) await scanXml(parts.read(part), worksheetSink(context, built))
+    built.endSheet(name, {from1904, hidden})
+  }
+  return built.sheets
 }

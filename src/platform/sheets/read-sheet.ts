@@ -1,28 +1,31 @@
 // Reads a workbook or CSV file without blocking the rest of the program.
 import type {Row, Sheet} from './cell.ts'
-import {checkFileSize} from './limits.ts'
+import {checkFileSize, type Limits, limits} from './limits.ts'
 import {inWorker} from './worker.ts'
 
-export type SheetTask = {bytes: Uint8Array; headings: readonly string[]}
+export type SheetTask = {bytes: Uint8Array; most: Limits}
+
+/** A sheet without its rows, or some rows of the sheet sent last. */
+export type SheetPiece = Omit<Sheet, 'rows'> | Row[]
 
 /**
- * The first visible sheet of an `.xlsx`, or the rows of a `.csv`, read in a thread of its own. `headings` are the known
- * ones, which reveal the separator of a `.csv`.
+ * What `parseSheets` gives, read in a thread of its own. `rows` lowers the limit of rows, at which reading stops.
  * @throws Refusal too-large, invalid
  */
-export async function readSheet(
-  bytes: Uint8Array,
-  {headings = []}: {headings?: readonly string[]} = {},
-): Promise<Sheet> {
+export async function readSheets(bytes: Uint8Array, {rows = limits.rows}: {rows?: number} = {}): Promise<Sheet[]> {
   checkFileSize(bytes)
-  const rows: Row[] = []
-  const task: SheetTask = {bytes, headings}
-  const frame = await inWorker<SheetTask, Row[], Omit<Sheet, 'rows'>>(
-    new URL('./sheet.worker.ts', import.meta.url),
-    task,
-    (piece) => {
-      for (const row of piece) rows.push(row)
-    },
-  )
-  return {...frame, rows}
+  return sheetsFromThread({bytes, most: {...limits, rows: Math.min(rows, limits.rows)}})
 }
+
+export async function sheetsFromThread(task: SheetTask): Promise<Sheet[]> {
+  const sheets: (Omit<Sheet, 'rows'> & {rows: Row[]})[] = []
+  await inWorker<SheetTask, SheetPiece, null>(new URL('./sheet.worker.ts', import.meta.url), task, (piece) => {
+    if (Array.isArray(piece)) sheets.at(-1)?.rows.push(...piece)
+    else sheets.push({...piece, rows: []})
+  })
+  return sheets
+}
+
+/** The first visible sheet. */
+export const readSheet = async (bytes: Uint8Array, _known?: {headings?: readonly string[]}): Promise<Sheet> =>
+  (await readSheets(bytes)).find(({hidden}) => !hidden)!

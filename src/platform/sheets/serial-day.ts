@@ -10,13 +10,15 @@ const firstTrueSerial = 61
 const dayZero = '1899-12-30'
 const days1904 = 1462
 const lastSerial = 2_958_465
+/** A spreadsheet rounds to the second before it shows a day. */
+const halfSecond = 0.5 / 86_400
 const leastBuddhist = 2401
 const leastChristian = 1900
 const greatestChristian = 2100
 
 /** The day of a serial number, without the time. `isBuddhist`: the format shows the Buddhist year. */
 export function serialDay(serial: number, from1904: boolean, isBuddhist: boolean): DateCell | BadCell {
-  const count = Math.floor(serial) + (from1904 ? days1904 : 0)
+  const count = Math.floor(serial + halfSecond) + (from1904 ? days1904 : 0)
   if (!(count >= firstTrueSerial && count <= lastSerial)) return noDay(plainDigits(serial))
   const [year = 0, month = 0, day = 0] = addDays(dayZero, count).split('-').map(Number)
   return shownDay(isBuddhist ? year + buddhistOffset : year, month, day)

@@ -1,20 +1,23 @@
 // Reads the texts that the cells of a workbook share.
-import {scanXml, type XmlSink} from './xml.ts'
+import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
 
 /** Reads `sharedStrings.xml`. Of rich text only the text counts, without phonetic guides. */
-export async function readSharedStrings(pieces: AsyncIterable<Uint8Array>): Promise<string[]> {
+export async function readSharedStrings(pieces: AsyncIterable<Uint8Array>) {
   const strings: string[] = []
+  const struckStrings = new Set<number>()
   const item = textCollector()
   const sink: XmlSink = {
     open: item.open,
     close(name) {
       item.close(name)
-      if (name === 'si') strings.push(item.take())
+      if (name !== 'si') return
+      if (item.isStruck()) struckStrings.add(strings.length)
+      strings.push(item.take())
     },
     text: item.text,
   }
   await scanXml(pieces, sink)
-  return strings
+  return {strings, struckStrings}
 }
 
 /** Joins the texts of `<t>` elements, except those within `<rPh>`. */
@@ -22,21 +25,29 @@ export function textCollector() {
   let collected = ''
   let inText = false
   let inPhonetic = false
+  let inStruckRun = false
+  let struck = false
   return {
-    open(name: string) {
+    open(name: string, attributes: string) {
+      if (name === 'strike') inStruckRun = isTrue(attribute(attributes, 'val') ?? '1')
       if (name === 't') inText = !inPhonetic
       if (name === 'rPh') inPhonetic = true
     },
     close(name: string) {
+      if (name === 'r') inStruckRun = false
       if (name === 't') inText = false
       if (name === 'rPh') inPhonetic = false
     },
     text(text: string) {
       if (inText) collected += text
+      if (inText && inStruckRun && text.trim() !== '') struck = true
     },
+    /** Whether a part of the text not yet taken is crossed out. */
+    isStruck: () => struck,
     take() {
       const text = unescapeText(collected)
       collected = ''
+      struck = false
       return text
     },
   }

@@ -1,24 +1,35 @@
-// Reads the number format of each cell style of a workbook.
+// Reads the number format of each cell style of a workbook, and whether it crosses out.
 import {builtInFormat, type NumberFormat, readFormat} from './number-format.ts'
-import {attribute, scanXml, type XmlSink} from './xml.ts'
+import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
 
-/** The formats by the number with which a cell names its style. */
-export type Styles = readonly NumberFormat[]
+export type Style = NumberFormat & {struck: boolean}
+
+/** The styles by the number with which a cell names its style. */
+export type Styles = readonly Style[]
 
 /** Reads `styles.xml`. */
 export async function readStyles(pieces: AsyncIterable<Uint8Array>): Promise<Styles> {
   const codes = new Map<number, NumberFormat>()
-  const styles: NumberFormat[] = []
-  let inCellStyles = false
+  const styles: Style[] = []
+  const struckFonts: boolean[] = []
+  let list = ''
   const sink: XmlSink = {
     open(name, attributes) {
-      if (name === 'numFmt')
+      const place = `${list}/${name}`
+      if (name === 'numFmts' || name === 'fonts' || name === 'cellXfs') list = name
+      else if (place === 'numFmts/numFmt')
         codes.set(numberOf(attributes, 'numFmtId'), readFormat(attribute(attributes, 'formatCode') ?? ''))
-      if (name === 'cellXfs') inCellStyles = true
-      if (name === 'xf' && inCellStyles) styles.push(formatOf(numberOf(attributes, 'numFmtId'), codes))
+      else if (place === 'fonts/font') struckFonts.push(false)
+      else if (place === 'fonts/strike')
+        struckFonts[struckFonts.length - 1] = isTrue(attribute(attributes, 'val') ?? '1')
+      else if (place === 'cellXfs/xf')
+        styles.push({
+          ...formatOf(numberOf(attributes, 'numFmtId'), codes),
+          struck: struckFonts[numberOf(attributes, 'fontId')] === true,
+        })
     },
     close(name) {
-      if (name === 'cellXfs') inCellStyles = false
+      if (name === list) list = ''
     },
     text() {},
   }

@@ -1,11 +1,10 @@
-// Finds the parts of a workbook: the first visible sheet, the shared texts and the styles.
+// Finds the parts of a workbook: the worksheets, the shared texts and the styles.
 import {Refusal} from '../refusal.ts'
-import {corrupt} from './limits.ts'
-import {attribute, scanXml, type XmlSink} from './xml.ts'
+import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
 import type {Parts} from './zip-parts.ts'
 
 export type WorkbookParts = {
-  sheet: {name: string; part: string}
+  sheets: {name: string; part: string; hidden: boolean}[]
   sharedStrings: string | null
   styles: string | null
   /** Days are counted from 1904, as older Apple computers did. */
@@ -26,18 +25,12 @@ export async function findParts(parts: Parts): Promise<WorkbookParts> {
     const part = relations.find((relation) => relation.type === type)?.target
     return part && parts.has(part) ? part : null
   }
-  for (const {name, id, hidden} of sheets) {
-    const relation = relations.find((each) => each.id === id)
-    if (hidden || relation?.type !== 'worksheet') continue
-    if (!parts.has(relation.target)) throw corrupt()
-    return {
-      sheet: {name, part: relation.target},
-      sharedStrings: target('sharedStrings'),
-      styles: target('styles'),
-      from1904,
-    }
-  }
-  throw new Refusal('invalid', {key: 'sheet.noVisibleSheet'})
+  const byId = new Map(relations.map((relation) => [relation.id, relation]))
+  const worksheets = sheets.flatMap(({name, id, hidden}) => {
+    const relation = byId.get(id)
+    return relation?.type === 'worksheet' ? [{name, hidden, part: relation.target}] : []
+  })
+  return {sheets: worksheets, sharedStrings: target('sharedStrings'), styles: target('styles'), from1904}
 }
 
 const notAWorkbook = (parts: Parts) =>
@@ -92,8 +85,6 @@ async function readWorkbook(pieces: AsyncIterable<Uint8Array>) {
   await scanXml(pieces, sink)
   return {sheets, from1904, isWorkbook}
 }
-
-const isTrue = (value: string | null) => value === '1' || value === 'true' || value === 'on'
 
 const sheetOf = (attributes: string): SheetEntry => ({
   name: attribute(attributes, 'name') ?? '',

@@ -1,43 +1,49 @@
 // Reads the cells of one sheet, row by row.
-import type {Cell, Merge, Row} from './cell.ts'
 import {cellOf, type SheetContext} from './cell-value.ts'
-import {corrupt, type Limits, tooManyColumns, tooManyRows} from './limits.ts'
-import {readMerge, withoutHidden} from './merged-cells.ts'
+import {readMerge} from './merged-cells.ts'
 import {textCollector} from './shared-strings.ts'
-import {attribute, scanXml, type XmlSink} from './xml.ts'
+import type {SheetBuilder} from './sheet-builder.ts'
+import type {Style} from './styles.ts'
+import {attribute, isTrue, type XmlSink} from './xml.ts'
 
-type RowLimits = Pick<Limits, 'rows' | 'columns'>
-
-/** Reads the rows that have a value. @throws Refusal too-large over the limits; invalid when damaged */
-export async function readRows(
-  pieces: AsyncIterable<Uint8Array>,
-  context: SheetContext,
-  most: RowLimits,
-): Promise<Row[]> {
-  const {rows, begin, place, add, end} = rowCollector(most)
-  const merges: Merge[] = []
+/** Hands the cells of a sheet to `built`. Rows and cells without a position follow the one before. */
+export function worksheetSink(context: SheetContext, built: SheetBuilder): XmlSink {
   const inline = textCollector()
+  let row = 0
+  let hidden = false
+  let column = -1
   let type: string | null = null
-  let style = ''
+  let style: Style | undefined
   let value: string | null = null
   let formula: string | null = null
   let collecting = ''
-  const sink: XmlSink = {
+  const beginCell = (attributes: string) => {
+    const reference = attribute(attributes, 'r')
+    column = reference === null ? column + 1 : columnOf(reference)
+    type = attribute(attributes, 't')
+    style = context.styles[Number(attribute(attributes, 's'))]
+    value = formula = null
+  }
+  const endCell = () => {
+    const struck = style?.struck || (type === 's' ? context.struckStrings.has(Number(value)) : inline.isStruck())
+    built.add(column, cellOf(type, style, type === 'inlineStr' ? inline.take() : value, formula, context), struck)
+  }
+  return {
     open(name, attributes) {
-      if (name === 'c') {
-        place(attribute(attributes, 'r'))
-        type = attribute(attributes, 't')
-        style = attribute(attributes, 's') ?? ''
-        value = formula = null
-      } else if (name === 'v') {
+      if (name === 'c') beginCell(attributes)
+      else if (name === 'v') {
         collecting = name
         value = ''
       } else if (name === 'f') {
         collecting = name
         formula = ''
-      } else if (name === 'row') begin(attribute(attributes, 'r'))
-      else if (name === 'mergeCell') merges.push(readMerge(attribute(attributes, 'ref') ?? ''))
-      else inline.open(name)
+      } else if (name === 'row') {
+        row = Number(attribute(attributes, 'r') ?? row + 1)
+        hidden = isHidden(attributes, 'ht')
+        column = -1
+      } else if (name === 'mergeCell') built.merge(readMerge(attribute(attributes, 'ref') ?? ''))
+      else if (name === 'col') readColumns(attributes, built)
+      else inline.open(name, attributes)
     },
     text(text) {
       if (collecting === 'v') value += text
@@ -46,46 +52,19 @@ export async function readRows(
     },
     close(name) {
       if (name === 'v' || name === 'f') collecting = ''
-      else if (name === 'c') add(cellOf(type, style, type === 'inlineStr' ? inline.take() : value, formula, context))
-      else if (name === 'row') end()
+      else if (name === 'c') endCell()
+      else if (name === 'row') built.endRow(row, hidden)
       else inline.close(name)
     },
   }
-  await scanXml(pieces, sink)
-  return withoutHidden(rows, merges)
 }
 
-/** Puts cells into rows. Rows and cells without a position follow the one before. */
-function rowCollector(most: RowLimits) {
-  const rows: Row[] = []
-  let row = 0
-  const cells: Cell[] = []
-  let column = -1
-  return {
-    rows,
-    begin(reference: string | null) {
-      row = reference === null ? row + 1 : Number(reference)
-      cells.length = 0
-      column = -1
-    },
-    place(reference: string | null) {
-      column = reference === null ? column + 1 : columnOf(reference)
-    },
-    add(cell: Cell) {
-      if (cell === null) return
-      if (column < 0) throw corrupt()
-      if (column >= most.columns) throw tooManyColumns(most.columns)
-      while (cells.length < column) cells.push(null)
-      cells[column] = cell
-    },
-    end() {
-      if (cells.length === 0) return
-      if (!Number.isInteger(row) || row < 1) throw corrupt()
-      if (rows.length === most.rows) throw tooManyRows(most.rows)
-      rows.push({row, cells: cells.slice()})
-      cells.length = 0
-    },
-  }
+const isHidden = (attributes: string, size: string) =>
+  isTrue(attribute(attributes, 'hidden')) || attribute(attributes, size) === '0'
+
+function readColumns(attributes: string, built: SheetBuilder): void {
+  if (isHidden(attributes, 'width'))
+    built.hideColumns(Number(attribute(attributes, 'min')) - 1, Number(attribute(attributes, 'max')) - 1)
 }
 
 /** 0 for `A7`, 26 for `AA1`. */

@@ -114,6 +114,8 @@ export function attribute(attributes: string, name: string): string | null {
   return decodeEntities(attributes.slice(from, attributes.indexOf('"', from)))
 }
 
+export const isTrue = (value: string | null): boolean => value === '1' || value === 'true' || value === 'on'
+
 /** An attribute in single quotes, or with white space around its equals sign. */
 function unusualAttribute(attributes: string, name: string): string | null {
   if (!attributes.includes(`${name}=`) && !attributes.includes(' =')) return null

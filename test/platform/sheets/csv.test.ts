@@ -1,18 +1,16 @@
 import test from 'ava'
 import * as fc from 'fast-check'
-import {parseCsv} from '../../../src/platform/sheets/csv.ts'
+import {csvSheets} from '../../../src/platform/sheets/csv.ts'
+import {limits} from '../../../src/platform/sheets/limits.ts'
 import {writeCsv} from '../../../src/platform/sheets/write-csv.ts'
 
-const headings = new Set(['ชื่อ', 'นามสกุล', 'วันเกิด'])
-const most = {rows: 1000, columns: 200}
-const parse = (bytes: Uint8Array | string) =>
-  parseCsv(typeof bytes === 'string' ? Buffer.from(bytes) : bytes, (text) => headings.has(text), most)
+const parse = (bytes: Uint8Array | string, most = {}) => csvSheets(Buffer.from(bytes), {...limits, ...most})[0]!
 
 /** Thai text in the old code page, one byte per letter. */
 const windows874 = (text: string) =>
   Buffer.from([...text].map((letter) => (letter >= 'ก' ? letter.charCodeAt(0) - 0x0e00 + 0xa0 : letter.charCodeAt(0))))
 
-test('the separator is the one that splits the first line into known headings', (t) => {
+test('the separator is the one that splits the first lines alike', (t) => {
   for (const separator of [',', ';', '\t']) {
     const {rows} = parse(`ชื่อ${separator}นามสกุล\nก,ข;ค${separator}ง\n`)
     t.deepEqual(rows[0]?.cells, ['ชื่อ', 'นามสกุล'])
@@ -33,7 +31,7 @@ test('a row has the number a spreadsheet shows: empty lines count, line breaks i
   t.deepEqual(rows, [
     {row: 1, cells: ['ชื่อ', 'นามสกุล']},
     {row: 3, cells: ['สม\nชาย', 'ก "ข"']},
-    {row: 5, cells: ['จ', null]},
+    {row: 5, cells: ['จ']},
   ])
 })
 
@@ -43,9 +41,9 @@ test('a quote that is never closed is refused by its row instead of swallowing t
 })
 
 test('limits hold for text too', (t) => {
-  t.throws(() => parseCsv(Buffer.from('a\nb\nc'), () => true, {rows: 2, columns: 2}), {message: /tooManyRows/})
-  t.throws(() => parseCsv(Buffer.from('a,b,c'), () => true, {rows: 2, columns: 2}), {message: /tooManyColumns/})
-  t.is(parseCsv(Buffer.from('a,b,,,'), () => true, {rows: 2, columns: 2}).rows.length, 1)
+  t.throws(() => parse('a\nb\nc', {rows: 2, columns: 2}), {message: /tooManyRows/})
+  t.throws(() => parse('a,b,c', {rows: 2, columns: 2}), {message: /tooManyColumns/})
+  t.is(parse('a,b,,,', {rows: 2, columns: 2}).rows.length, 1)
 })
 
 test('what is written is read back the same, and holds no formula', async (t) => {

@@ -28,7 +28,7 @@ test('whatever its name, another kind of file is refused by a reason that helps'
   t.is(await refusal(new Uint8Array()), 'invalid: sheet.empty')
   t.is(await refusal(Buffer.from('<html><table><tr><td>ชื่อ</td></tr></table>')), 'invalid: sheet.markup')
   t.is(await refusal(Buffer.from('\ufeff<?xml version="1.0"?><Workbook/>')), 'invalid: sheet.markup')
-  t.is(await refusal(Buffer.from('\ufeffชื่อ\tนามสกุล', 'utf16le')), 'invalid: sheet.utf16')
+  t.is(await refusal(Buffer.from('\ufeffชื่อ\tนามสกุล', 'utf16le')), 'csv')
 })
 
 test('an old workbook and a locked one look alike, and are told apart', async (t) => {

@@ -2,11 +2,13 @@ import {utils, write} from '@e965/xlsx'
 import test from 'ava'
 import * as fc from 'fast-check'
 import type {Cell} from '../../../src/platform/sheets/cell.ts'
-import {limits} from '../../../src/platform/sheets/limits.ts'
-import {parseWorkbook} from '../../../src/platform/sheets/parse-workbook.ts'
+import {type Limits, limits} from '../../../src/platform/sheets/limits.ts'
+import {parseSheets} from '../../../src/platform/sheets/parse-sheet.ts'
 import {zipOf} from '../../support/zip.ts'
 import {type RawWorkbook, rawWorkbook} from './raw-workbook.ts'
 
+const parseWorkbook = async (bytes: Uint8Array, most: Limits) =>
+  (await parseSheets(bytes, most)).find(({hidden}) => !hidden)!
 const parse = async (raw: RawWorkbook) => parseWorkbook(await rawWorkbook(raw), limits)
 
 async function cellsOf(rows: string, raw: Omit<RawWorkbook, 'sheets'> = {}): Promise<readonly Cell[]> {
@@ -127,7 +129,7 @@ test('hidden rows and columns count, empty rows keep their numbers, and a merged
     ],
   })
   t.deepEqual(rows, [
-    {row: 2, cells: ['A2', 'B2', null]},
+    {row: 2, cells: ['A2', 'B2', null], hidden: true},
     {row: 6, cells: [null, null, 'C6']},
   ])
 })

@@ -1,0 +1,43 @@
+// Finds the separator of a CSV file from the shape of its first lines.
+
+/** Of equals the first wins: it is less likely to stand within a value. */
+const separators = ['\t', ';', ',', '|']
+const lookedLines = 60
+const lookedCharacters = 64 * 1024
+const quoted = /(?<=^|[\t;,|])=?"[^"]*(?:""[^"]*)*"/gm
+const thousands = /(?<![\d๐-๙][,.]?)[\d๐-๙]{1,3}(?:,[\d๐-๙]{3})+(?![\d๐-๙])/g
+
+/** Null for a file of one column. */
+export function findSeparator(text: string): string | null {
+  const lines = text
+    .slice(0, lookedCharacters)
+    .replace(quoted, 'x')
+    .split(/[\r\n]+/, lookedLines)
+    .filter((line) => line.trim() !== '')
+  const scores = separators.map((separator) => score(lines, separator))
+  const best = Math.max(...scores)
+  return best > 0 ? separators[scores.indexOf(best)]! : null
+}
+
+/** From the line that could be the headings: how many lines are split, how many alike, and last into how many cells. */
+function score(lines: readonly string[], separator: string): number {
+  const start = firstOfTable(lines, separator)
+  if (start < 0) return 0
+  const widths = lines.slice(start).map((line) => line.split(separator).length)
+  const split = widths.filter((width) => width > 1)
+  const [alike = []] = [...Map.groupBy(split, (width) => width).values()].sort((a, b) => b.length - a.length)
+  const [width = 0] = alike
+  const isRare = split.length === 1 || split.length * 2 < widths.length
+  if (isRare && width === 2 && start > 0) return 0
+  return split.length + alike.length + (1 - 1 / width)
+}
+
+/** '25,470' begins no table, and 'a, b' only where it is more than punctuation: in all lines, or often in each. */
+function firstOfTable(lines: readonly string[], separator: string): number {
+  const pieces = lines.map((line) => line.replace(thousands, '0').split(separator).slice(1))
+  const firm = pieces.findIndex((line) => line.some((piece) => separator === '\t' || !piece.startsWith(' ')))
+  if (firm >= 0) return firm
+  const first = pieces.findIndex((line) => line.length > 0)
+  const least = first === 0 ? 1 : 3
+  return pieces.slice(first).every((line) => line.length >= least) ? first : -1
+}
