@@ -3,6 +3,7 @@ import {z} from 'zod'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {
   choice,
+  numberText,
   optionalChoice,
   optionalText,
   optionalThaiDate,
@@ -33,7 +34,7 @@ export const occupancies = ['occupied', 'vacant', 'frozen'] as const
 export type Occupancy = (typeof occupancies)[number]
 
 const fields = {
-  number: requiredText(60),
+  number: numberText(60),
   title: requiredText(255),
   positionType: optionalChoice(positionTypes),
   levelLow: optionalChoice(positionLevels),

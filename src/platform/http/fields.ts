@@ -3,15 +3,15 @@
 import {z} from 'zod'
 import type {Message} from '../refusal.ts'
 import {readThaiDate} from '../thai/buddhist-date.ts'
-import {cleanText} from '../thai/clean-text.ts'
-import {arabicDigits} from '../thai/digits.ts'
+import {cleanLines} from '../thai/clean-text.ts'
+import {arabicDigits, plainNumber} from '../thai/digits.ts'
 import {readBaht} from '../thai/money.ts'
 
 /** What was typed, cleaned. A missing field counts as an empty one. */
 const typed = z
   .string('form.unreadable')
   .nullish()
-  .transform((text) => cleanText((text ?? '').replace(/\r\n?/g, '\n')))
+  .transform((text) => cleanLines(text ?? ''))
 
 const refuse = (context: z.RefinementCtx, {key, values}: Message) => {
   context.addIssue({code: 'custom', message: key, params: values})
@@ -25,10 +25,16 @@ export const requiredText = (max: number) => typed.pipe(z.string().min(1, 'form.
 export const optionalText = (max: number) =>
   typed.pipe(z.string().max(max, 'form.tooLong')).transform((text) => text || null)
 
+/** A number that is a name, such as that of a post. */
+export const numberText = (max: number) => requiredText(max).transform(plainNumber)
+
+/** The same, or null when nothing was typed. */
+export const optionalNumberText = (max: number) => optionalText(max).transform((text) => text && plainNumber(text))
+
 /** Words typed one per line, in their order and without duplicates: at least one, each of at most `max` characters. */
 export const words = (max: number) =>
   typed.transform((text, context) => {
-    const lines = [...new Set(text.split('\n').map((line) => line.trim()))].filter(Boolean)
+    const lines = [...new Set(text.split('\n'))].filter(Boolean)
     const long = lines.find((line) => line.length > max)
     if (long) return refuse(context, {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max}})
     return lines.length > 0 ? lines : refuse(context, {key: 'form.required'})
@@ -64,7 +70,7 @@ export const optionalBaht = (amount: Amount = {}) =>
 
 function readWhole(text: string, context: z.RefinementCtx) {
   const digits = arabicDigits(text).replaceAll(',', '')
-  if (/^-?\d{1,15}$/.test(digits)) return Number(digits)
+  if (/^-?\d{1,15}(\.0+)?$/.test(digits)) return Number(digits)
   return refuse(context, {key: /^-?\d*\.\d+$/.test(digits) ? 'form.wholeNumber' : 'form.numberUnreadable'})
 }
 

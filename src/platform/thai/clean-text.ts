@@ -1,21 +1,53 @@
 // Brings typed and pasted text into one form, so that texts that look the same are the same.
 
 /**
- * Composes text to NFC (never NFKC, which breaks sara am), drops zero-width characters, turns no-break spaces and tabs
- * into spaces, trims, reduces runs of spaces to one, and joins a sara am typed as nikhahit and sara aa. Cleaning twice
- * changes nothing more.
+ * One line of text: composed to NFC (never NFKC, which breaks sara am), without invisible characters, with single
+ * spaces for all white space, and trimmed. Thai is spelt in one way: sara ae and sara am as one character each, and the
+ * marks of a letter once each, vowel before tone. Cleaning twice changes nothing more.
  */
 export const cleanText = (text: string): string => (isClean(text) ? text : cleaned(text))
 
-const cleaned = (text: string): string =>
-  text
-    .replace(/[\u200b-\u200d\u2060\ufeff]/g, '')
-    .replace(/[\u00a0\t ]+/g, ' ')
-    .replace(/\u0e4d([\u0e48-\u0e4b]?)\u0e32/g, '$1\u0e33')
+/** The same for a text of several lines, which it keeps. */
+export const cleanLines = (text: string): string =>
+  isClean(text) ? text : text.split(lineBreak).map(cleanText).join('\n').trim()
+
+/** Whether two values differ at most in what cleaning removes. Earlier versions cleaned less before they stored. */
+export const sameText = (a: unknown, b: unknown): boolean =>
+  a === b || (typeof a === 'string' && typeof b === 'string' && cleanLines(a) === cleanLines(b))
+
+const lineBreak = /\r\n|[\n\v\f\r\u0085\u2028\u2029]/
+const invisible = /[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]/g
+const marksOfLetter = /[\u0e31\u0e33-\u0e3a\u0e47-\u0e4e]{2,}\u0e32?|\u0e4d\u0e32/g
+const [nikhahit, saraAa, saraAm] = ['\u0e4d', '\u0e32', '\u0e33']
+
+function cleaned(text: string): string {
+  const next = text
+    .replace(invisible, '')
+    .replace(/[\s\u0085]+/g, ' ')
+    .replaceAll('\u0e40\u0e40', '\u0e41')
+    .replace(marksOfLetter, inOrder)
     .normalize('NFC')
     .trim()
+  // joining and composing may bring further marks together
+  return next === text ? text : cleanText(next)
+}
+
+/** The place of each mark after its letter: vowels below, vowels above, tones, the silencer, sara am. Others have 0. */
+const places = new Uint8Array(0x80)
+const order = [0x3a, 0x38, 0x39, 0x31, 0x34, 0x35, 0x36, 0x37, 0x47, 0x4d, 0x48, 0x49, 0x4a, 0x4b, 0x4c, 0x4e, 0x33]
+for (const [at, code] of order.entries()) places[code] = at + 1
+const placeOf = (code: number): number => places[code - 0x0e00] ?? 0
+
+function inOrder(typed: string): string {
+  const marks = new Set(typed)
+  if (marks.has(nikhahit) && marks.delete(saraAa)) marks.add(saraAm)
+  if (marks.has(saraAm)) marks.delete(nikhahit)
+  const end = marks.delete(saraAa) ? saraAa : ''
+  return [...marks].sort((a, b) => placeOf(a.charCodeAt(0)) - placeOf(b.charCodeAt(0))).join('') + end
+}
 
 const space = 0x20
+const saraE = 0x0e40
 
 /**
  * Whether a text is certainly clean: plain ASCII and Thai, single spaces, marks in their order. Most cells of a table
@@ -23,18 +55,16 @@ const space = 0x20
  */
 function isClean(text: string): boolean {
   let before = space
+  let placeBefore = 0
   for (let at = 0; at < text.length; at += 1) {
     const code = text.charCodeAt(at)
-    const isAscii = code > space && code < 0x7f
     const isThai = code > 0x0e00 && code < 0x0e5c && code !== 0x0e4d
-    if (!isAscii && !isThai && (code !== space || before === space)) return false
-    if (isLowMark(code) && (isLowMark(before) || isToneMark(before))) return false
+    if (!isThai && (code < space || code > 0x7e)) return false
+    if (code === before && (code === space || code === saraE)) return false
+    const place = isThai ? placeOf(code) : 0
+    if (place !== 0 && place <= placeBefore) return false
     before = code
+    placeBefore = place
   }
   return before !== space || text === ''
 }
-
-/** Vowels below a letter, which precede tone marks in composed text. */
-const isLowMark = (code: number): boolean => code >= 0x0e38 && code <= 0x0e3a
-
-const isToneMark = (code: number): boolean => code >= 0x0e48 && code <= 0x0e4b

@@ -1,5 +1,6 @@
 // Thai and Arabic digits.
 import {once} from '../once.ts'
+import {cleanText} from './clean-text.ts'
 
 /** Turns Thai digits into 0-9 and leaves everything else. */
 export const arabicDigits = (text: string): string =>
@@ -8,6 +9,15 @@ export const arabicDigits = (text: string): string =>
 /** Turns 0-9 into Thai digits and leaves everything else. */
 export const thaiDigits = (text: string): string =>
   text.replace(/[0-9]/g, (digit) => String.fromCharCode(digit.charCodeAt(0) - 0x30 + 0x0e50))
+
+/** A number that is a name, such as that of a post: as typed, in Arabic digits, without a spreadsheet's `.0`. */
+export const plainNumber = (text: string): string => arabicDigits(cleanText(text)).replace(/^(\d+)\.0+$/, '$1')
+
+/** The form in which such numbers are compared: also without spaces and leading zeros. */
+export const numberKey = (text: string): string =>
+  plainNumber(text)
+    .replaceAll(' ', '')
+    .replace(/^0+(?=\d)/, '')
 
 /**
  * A whole number with commas, `25,470`. Every row of a list needs it, and the standard formatter takes ten times as

@@ -1,9 +1,11 @@
 // Whether two texts name the same person, with or without the title.
+
+import {cleanText} from './clean-text.ts'
 import {splitTitle} from './title.ts'
 
 /** A name without its title, with single spaces. */
 function bareName(name: string): string {
-  const [first = '', ...others] = name.trim().split(/\s+/)
+  const [first = '', ...others] = cleanText(name).split(' ')
   return [splitTitle(first)?.rest ?? first, ...others].filter(Boolean).join(' ')
 }
 

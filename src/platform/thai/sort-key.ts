@@ -1,4 +1,5 @@
 // A text key whose plain order is the Thai dictionary's, the same in every database and in every release of Node.
+import {cleanText} from './clean-text.ts'
 
 /** What one character adds to a key: letters (with their number), a mark above or below one, or nothing. */
 type Element = {letters: string; count: number; isVariant: boolean; mark: string}
@@ -51,13 +52,13 @@ for (const character of '\u0e2f\u0e46') learn(character, ignored)
 
 /**
  * The key of several parts (first name, then surname) in the order in which `Intl.Collator('th')` sorts them part by
- * part: a leading vowel follows its consonant, tone marks count last, spaces and punctuation not at all. Expects texts
- * cleaned by `cleanText`. Printable ASCII, at most 255 characters: enough for two parts of 60 letters.
+ * part: a leading vowel follows its consonant, tone marks count last, spaces and punctuation not at all.
+ * Printable ASCII, at most 255 characters: enough for two parts of 60 letters.
  */
 export const sortKey = (...parts: string[]): string => parts.map(partKey).join(endOfPart).slice(0, longest)
 
 function partKey(text: string): string {
-  const written = text.normalize('NFD')
+  const written = cleanText(text).normalize('NFD')
   const key: Key = {letters: '', marks: '', variants: '', sinceMark: 0, sinceVariant: 0, muted: false}
   for (let at = 0; at < written.length; at += 1) {
     const code = written.codePointAt(at) ?? 0

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {cleanText} from '../../../src/platform/thai/clean-text.ts'
+import {cleanLines, cleanText} from '../../../src/platform/thai/clean-text.ts'
 
 test('spaces are trimmed and inner runs made one', (t) => {
   t.is(cleanText('  สมชาย \u00a0\t ใจดี '), 'สมชาย ใจดี')
@@ -46,13 +46,7 @@ test('cleaning twice changes nothing more', (t) => {
 })
 
 test('the short way for texts that are clean already gives what the long way gives', (t) => {
-  const long = (text: string) =>
-    text
-      .replace(/[\u200b-\u200d\u2060\ufeff]/g, '')
-      .replace(/[\u00a0\t ]+/g, ' ')
-      .replace(/\u0e4d([\u0e48-\u0e4b]?)\u0e32/g, '$1\u0e33')
-      .normalize('NFC')
-      .trim()
+  const long = (text: string) => cleanText(`\u200b${text}`)
   const thai = fc.integer({min: 0x0e00, max: 0x0e7f}).map((code) => String.fromCharCode(code))
   const piece = fc.oneof(
     thai,
@@ -64,4 +58,25 @@ test('the short way for texts that are clean already gives what the long way giv
     fc.property(fc.array(piece), (pieces) => t.is(cleanText(pieces.join('')), long(pieces.join('')))),
     {numRuns: 2000},
   )
+})
+
+test('direction marks and soft hyphens are dropped, and line breaks are spaces', (t) => {
+  t.is(cleanText('\u202aสม\u00adชาย\u200e\u202c\r\n\u2066ใจ\u202fดี\u2069'), 'สมชาย ใจ ดี')
+})
+
+test('Thai that looks the same is spelt the same', (t) => {
+  const typed = [
+    '\u0e40\u0e40ก้ว',
+    'ท\u0e48\u0e35',
+    'น\u0e33\u0e49',
+    'น\u0e4d\u0e32\u0e49',
+    'ท\u0e35\u0e48\u0e35\u0e48',
+    'ศักด\u0e4c\u0e34',
+    'ม\u0e49\u0e49า',
+  ]
+  t.deepEqual(typed.map(cleanText), ['แก้ว', 'ที่', 'น้ำ', 'น้ำ', 'ที่', 'ศักดิ์', 'ม้า'])
+})
+
+test('a text of several lines keeps them', (t) => {
+  t.is(cleanLines('\n\u200eข้อ ๑ \r\n\r\n\u0e40\u0e40ละ\u2028ข้อ ๒\n'), 'ข้อ ๑\n\nและ\nข้อ ๒')
 })

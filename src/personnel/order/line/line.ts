@@ -5,6 +5,7 @@ import {
   answer,
   optionalBaht,
   optionalChoice,
+  optionalNumberText,
   optionalText,
   optionalThaiDate,
   optionalWholeNumber,
@@ -33,7 +34,7 @@ export const newLine = alsoBetween(
   z.object({
     officialId: requiredText(26),
     toUnitId: optionalText(26),
-    toPositionNumber: optionalText(60),
+    toPositionNumber: optionalNumberText(60),
     toPositionTitle: optionalText(200),
     toPositionType: optionalChoice(positionTypes),
     toPositionLevel: optionalChoice(positionLevels),
