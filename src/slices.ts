@@ -16,6 +16,7 @@ import {mandates} from './platform/mandate/index.ts'
 import {registers} from './platform/register/index.ts'
 import {settings} from './platform/settings/index.ts'
 import type {Slice} from './platform/slice.ts'
+import {tables} from './platform/table/index.ts'
 import {trail} from './platform/trail/index.ts'
 import {quality} from './quality/index.ts'
 
@@ -30,6 +31,7 @@ export const slices: Slice[] = [
   jobs,
   files,
   exports,
+  tables,
   settings,
   trail,
   health,

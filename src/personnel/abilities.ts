@@ -59,12 +59,16 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow(['read', 'answer'], 'CorrectionRequest')
     return
   }
-  if (has('administrator')) allow('import', 'Unit')
+  if (has('administrator')) {
+    allow('import', 'Unit')
+    allow(['read', 'keep'], 'TableAnswer', {area: 'personnel'})
+  }
   const arranged = {id: {$in: units('hr-head')}}
   if (has('hr-head')) allow(['open', 'rename', 'move', 'merge', 'close'], 'Unit', arranged)
   const within = (...roles: Parameters<typeof units>) => ({unitId: {$in: units(...roles)}})
   if (has(...registrars)) {
     allow(['read', 'create', 'correct', 'export', 'reveal'], 'Official', within(...registrars))
+    allow(['read', 'keep'], 'TableAnswer', {area: 'personnel', ...within(...registrars)})
     allow('read', 'Export', {accountId: actor.accountId, kind: exportOfficialsJob})
     allow(['read', 'answer'], 'CorrectionRequest', within(...registrars))
   }

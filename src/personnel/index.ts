@@ -97,6 +97,9 @@ export const personnel: Slice = {
     [applyPositionsJob]: later(async () => (await import('./position/position-import.actions.ts')).applyPositions),
     [applyOrdersJob]: later(async () => (await import('./order/effect/effect.actions.ts')).applyOrders),
   },
+  tables: {
+    officials: later(async () => (await import('./import/import.actions.ts')).officialsIntake),
+  },
   judged: [judgedOfficial, judgedAppointment, judgedResignation],
   sends: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   papers: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},

@@ -18,6 +18,8 @@ import type {Message} from './refusal.ts'
 import type {Certainty, Parameters} from './rules/rule.ts'
 import type {Facts, Subject} from './rules/subject.ts'
 import type {Keys} from './secrets.ts'
+import type {Intake} from './table/sent/sent.intake.ts'
+import type {About} from './table/sent/sent.ts'
 import type {Day} from './thai/day.ts'
 import type {Caller, Hearing, Listener, Recorded, WorkParts} from './work.ts'
 
@@ -224,6 +226,8 @@ export type Slice = {
   papers?: Record<string, () => Promise<PaperKind>>
   /** Papers that go out and are kept as they were. */
   sends?(): Promise<PaperForm[]>
+  /** Tables that it takes, by kind. @throws Refusal when the caller may not send such a one now */
+  tables?: Record<string, (parts: Parts, caller: Caller, about: About) => Promise<Intake>>
   panels?: PanelsFor
   offers?: Record<string, OfferKind>
   /** Called before the program begins to serve, with the database ready: plans work that a new release requires. */

@@ -1,14 +1,16 @@
 // The units for an import: those in which the importer may put people, and the name of every unit in a workbook.
+
 import {type Ability, can} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {directoryOf} from '../unit/unit-directory.ts'
 import type {Unit} from '../workbook/unit-lookup.ts'
+import {unitsFor} from '../workbook/unit-words.ts'
 import type {UnitNames} from './import-row.ts'
 
 export type ImportDirectory = {
-  /** The open units within the importer's reach. The names in a workbook are compared only with these. */
   units: Unit[]
+  /** The open units within the importer's reach. */
   within: ReadonlySet<string>
   officeOf(unitId: string): string | undefined
   namesOf: UnitNames
@@ -16,13 +18,11 @@ export type ImportDirectory = {
 
 export async function importDirectory(db: Reader, ability: Ability): Promise<ImportDirectory> {
   const directory = directoryOf(await allUnits(db))
-  const units = [...directory.values()].filter(
-    ({id, closedOn}) => closedOn === null && can(ability, 'create', 'Official', {unitId: id}),
-  )
+  const units = unitsFor(directory.values(), (unitId) => can(ability, 'create', 'Official', {unitId}))
   const officeOf = (unitId: string) => directory.get(unitId)?.officeId
   return {
-    units: units.map(({id, name, abbreviation, parentId, kind}) => ({id, name, abbreviation, parentId, kind})),
-    within: new Set(units.map(({id}) => id)),
+    units,
+    within: new Set(units.filter(({barred}) => !barred).map(({id}) => id)),
     officeOf,
     namesOf(unitId) {
       const unit = directory.get(unitId)

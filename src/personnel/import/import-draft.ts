@@ -1,9 +1,9 @@
 // Turns the plan for each row into the row that is stored, and adds up the counts.
 import {newId} from '../../platform/ids.ts'
 import type {Keys} from '../../platform/secrets.ts'
+import type {Remark} from '../../platform/table/reading.ts'
 import {derivedAnew} from '../official/official-row.ts'
-import {columnOf} from '../workbook/columns.ts'
-import type {ReadingWarning, RefusedRow, WorkbookReading} from '../workbook/reading.ts'
+import type {RefusedRow, WorkbookReading} from '../workbook/reading.ts'
 import type {ImportCounts} from './import.ts'
 import type {Planned} from './import-match.ts'
 import {nameOf} from './import-plan.ts'
@@ -25,23 +25,12 @@ export type DraftContext = {
   importId: string
   namesOf: UnitNames
   /** The warnings of the reading, by row. */
-  warnings: ReadonlyMap<number, ReadingWarning[]>
+  warnings: ReadonlyMap<number, Remark[]>
   /** Whether the row is applied at once, so that the values of a new official need not be stored here. */
   atOnce?: boolean
 }
 
-/** Separates the warnings for single rows, by row, from those for the whole file. */
-export function sortWarnings({rows, refused, warnings}: WorkbookReading) {
-  const known = new Set([...rows, ...refused].map(({row}) => row))
-  const ofRows = new Map<number, ReadingWarning[]>()
-  const ofFile: ReadingWarning[] = []
-  for (const warning of warnings) {
-    const {row} = warning
-    if (row === undefined || !known.has(row)) ofFile.push(warning)
-    else ofRows.set(row, [...(ofRows.get(row) ?? []), warning])
-  }
-  return {ofRows, ofFile}
-}
+export const warningsByRow = ({warnings}: WorkbookReading) => Map.groupBy(warnings, ({row}) => row ?? 0)
 
 /** The row to store. A new official gets his id now, so that exactly what was previewed is applied. */
 export function draftOf(planned: Planned, context: DraftContext): ImportRowTable {
@@ -65,18 +54,8 @@ export function draftOf(planned: Planned, context: DraftContext): ImportRowTable
 }
 
 /** A row that could not be read. Its cells stay in the file. */
-export function draftOfRefused(
-  refused: RefusedRow,
-  headings: readonly string[],
-  context: DraftContext,
-): ImportRowTable {
-  const {row, cells, problems} = refused
-  const cell = (field: string) => cells[headings.findIndex((heading) => columnOf(heading)?.field === field)] ?? ''
-  const name = `${cell('title')}${cell('firstName')} ${cell('surname')}`.trim()
-  const warnings = context.warnings.get(row)
-  const content = {name, nationalId: cell('nationalId'), problems: [...problems], ...(warnings ? {warnings} : {})}
-  return keep({row, outcome: 'refused'}, content, context)
-}
+export const draftOfRefused = ({row, name, nationalId, problems}: RefusedRow, context: DraftContext): ImportRowTable =>
+  keep({row, outcome: 'refused'}, {name, nationalId, problems: [...problems]}, context)
 
 function keep(
   {row, outcome}: Pick<Planned, 'row' | 'outcome'>,

@@ -1,8 +1,10 @@
 // The list of imports, and the form to send a file with a guide to its headings.
+
 import {formModel} from '../../platform/http/form.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import {newId} from '../../platform/ids.ts'
 import type {Translate} from '../../platform/messages/index.ts'
+import {tableField} from '../../platform/table/sent/sent.page.ts'
 import {columns, headingOf} from '../workbook/columns.ts'
 import {stateBadge} from './import.page.ts'
 import {importAddress, importsAddress} from './import.ts'
@@ -45,9 +47,7 @@ export function importsPage({imports, before, more, mayUpload, keptDays, given, 
 const uploadForm = (given: Given, t: Translate) =>
   formModel(
     {
-      fields: [
-        {name: 'file', kind: 'file', label: 'import.upload.file', help: 'import.upload.help', accept: '.xlsx,.csv'},
-      ],
+      fields: [tableField('import.upload.file')],
       submission: newId(),
     },
     {},

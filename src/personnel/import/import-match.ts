@@ -3,10 +3,11 @@ import {type Ability, can} from '../../platform/access/ability.ts'
 import {inBatches, letOthersIn} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Keys} from '../../platform/secrets.ts'
+import type {Remark} from '../../platform/table/reading.ts'
 import {officialsByIndex, postHolders} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {headingOf} from '../workbook/columns.ts'
-import type {ReadingWarning, RowRead} from '../workbook/reading.ts'
+import type {RowRead} from '../workbook/reading.ts'
 import type {ImportDirectory} from './import-directory.ts'
 import {refuseOrdered} from './import-ordered.ts'
 import {type PlannedRow, planRow, refuseChange, refuseTaken} from './import-plan.ts'
@@ -82,7 +83,7 @@ function newPost(row: Planned): string | null {
   return row.values.positionNumber
 }
 
-const sharedPost = (row: number, number: string): ReadingWarning => ({
+const sharedPost = (row: number, number: string): Remark => ({
   row,
   column: headingOf('positionNumber'),
   problem: {key: 'import.postHeld', values: {number}},

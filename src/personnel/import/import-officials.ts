@@ -6,11 +6,14 @@ import {type Lang, translator} from '../../platform/messages/index.ts'
 import {forbidden} from '../../platform/refusal.ts'
 import type {Keys} from '../../platform/secrets.ts'
 import {readSetting} from '../../platform/settings/index.ts'
-import {parseSheet} from '../../platform/sheets/parse-sheet.ts'
+import {parseSheets} from '../../platform/sheets/parse-sheet.ts'
 import type {Parts} from '../../platform/slice.ts'
+import {answersOf, remember} from '../../platform/table/answer/answer.ts'
+import {chosen, said} from '../../platform/table/asking.ts'
+import type {Answers, Question, Reading} from '../../platform/table/reading.ts'
 import {type Caller, inWork, type Work} from '../../platform/work.ts'
 import {newRow} from '../official/official-row.ts'
-import {isHeading} from '../workbook/columns.ts'
+import {officeOfSender} from '../workbook/office.ts'
 import {type ReadingOptions, readOfficials} from '../workbook/read-officials.ts'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
@@ -18,7 +21,7 @@ import {newImport} from './import.actions.ts'
 import {imports, insertImport, insertRows} from './import.store.ts'
 import {unlessOvertaken} from './import-apply.ts'
 import {type ImportDirectory, importDirectory} from './import-directory.ts'
-import {addTo, draftOf, draftOfRefused, emptyTally, sortWarnings} from './import-draft.ts'
+import {addTo, draftOf, draftOfRefused, emptyTally, warningsByRow} from './import-draft.ts'
 import {carryOut, type Effect, fillingOfficials} from './import-effect.ts'
 import {type Planned, planRows} from './import-match.ts'
 import {orderNeeded, tooManyMoved} from './import-moves.ts'
@@ -30,6 +33,8 @@ export type ImportOptions = {
   /** Reports what would happen without writing anything. */
   dryRun?: boolean
   fileName?: string
+  /** Those about words and headings are remembered, unless it is a dry run. */
+  answers?: Answers
   lang?: Lang
   /** Reads the file in this thread, which saves memory in a program that has no other requests to answer. */
   alone?: boolean
@@ -49,14 +54,30 @@ export async function importOfficials(
 ): Promise<ImportReport> {
   if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
   const directory = await importDirectory(parts.db, caller.ability)
-  const reading = await read(bytes, {units: directory.units, today: parts.clock.today()}, options)
+  const office = await officeOfSender(parts.db, caller.actor)
+  const answers = {...(await answersOf(parts.db, office)), ...options.answers}
+  const reading = await read(bytes, {units: directory.units, today: parts.clock.today(), answers}, options)
+  const answered = answeredBy(options.answers ?? {}, reading.table)
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
   if (options.dryRun || isUnreadable) return foretell(parts, caller, reading, directory, options)
-  return unlessOvertaken(() => inWork(parts, caller, (work) => importReading(parts, work, reading, directory, options)))
+  return unlessOvertaken(() =>
+    inWork(parts, caller, async (work) => {
+      await remember(work, office, answered)
+      return importReading(parts, work, reading, directory, options)
+    }),
+  )
 }
 
+/** The questions that these answers settle. An answer that settles none gets a remark. */
+const answeredBy = (answers: Answers, {questions, remarks}: Reading): Question[] =>
+  Object.entries(answers).flatMap(([id, answer]) => {
+    const question = questions.find((each) => each.id === id && chosen(each.choices, answer))
+    if (!question) remarks.push({problem: said('remark.notAsked', {id})})
+    return question ?? []
+  })
+
 const read = async (bytes: Uint8Array, reading: ReadingOptions, {alone}: ImportOptions): Promise<WorkbookReading> =>
-  alone ? readOfficials(await parseSheet(bytes, isHeading), reading) : readOfficialsFile(bytes, reading)
+  alone ? readOfficials(await parseSheets(bytes), reading) : readOfficialsFile(bytes, reading)
 
 async function foretell(
   {db, keys, clock}: Parts,
@@ -84,15 +105,15 @@ async function importReading(
   directory: ImportDirectory,
   {fileName = '', lang = 'th', progress}: ImportOptions,
 ): Promise<ImportReport> {
-  const {rows, refused, headings} = reading
+  const {rows, refused, table} = reading
   const importId = newId()
-  const {ofRows: warnings, ofFile} = sortWarnings(reading)
+  const warnings = warningsByRow(reading)
   const context = {keys, importId, namesOf: directory.namesOf, warnings, atOnce: true}
   const told = reporting(reading, directory, translator(lang))
   const tally = emptyTally()
   const begun = await newImport(work, keys, {id: importId, fileName, fileId: null})
   await insertImport(work.db, begun)
-  const refusals = refused.map((row) => draftOfRefused(row, headings, context))
+  const refusals = refused.map((row) => draftOfRefused(row, context))
   addTo(tally, refusals)
   await insertRows(work.db, refusals)
   let done = 0
@@ -117,7 +138,8 @@ async function importReading(
     ...tally,
     state: 'applied',
     rowsRead: reading.read,
-    warnings: JSON.stringify(ofFile),
+    warnings: JSON.stringify(table.remarks),
+    sheets: JSON.stringify(table.sheets),
     readAt: work.now,
     appliedAt: work.now,
     appliedByName: work.actor.name,

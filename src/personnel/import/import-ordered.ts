@@ -2,12 +2,12 @@
 // than the latest orders.
 import type {Reader} from '../../platform/db/database.ts'
 import type {Message} from '../../platform/refusal.ts'
+import type {CellProblem} from '../../platform/table/reading.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {valuesGiven} from '../order/effect/effect.ts'
 import {type AppliedLine, appliedLinesOf} from '../order/list/list.store.ts'
 import {writtenOrder} from '../order/order.ts'
 import {headingOf} from '../workbook/columns.ts'
-import type {CellProblem} from '../workbook/reading.ts'
 import type {FieldChange} from './import.ts'
 import {nameOf, type PlannedRow} from './import-plan.ts'
 import {cellsChanged, moves, type UnitNames} from './import-row.ts'

@@ -1,17 +1,22 @@
 // Decides what a row of the workbook changes in the register. Reads and writes nothing itself.
 
+import type {CellProblem, Remark} from '../../platform/table/reading.ts'
+import {cleanText} from '../../platform/thai/clean-text.ts'
+import {numberKey, plainNumber} from '../../platform/thai/digits.ts'
+import {samePhone} from '../../platform/thai/phone.ts'
+import {searchText} from '../../platform/thai/search-key.ts'
 import {civilServant} from '../official/official.ts'
 import {type OfficialValues, valuesOf} from '../official/official-row.ts'
 import {levelBelongsTo, readPositionLevel} from '../position/position-level.ts'
 import {unfilledProblem} from '../workbook/civil-position.ts'
 import {headingOf} from '../workbook/columns.ts'
-import type {CellProblem, OfficialRead, ReadingWarning, RowRead} from '../workbook/reading.ts'
+import type {OfficialRead, RowRead} from '../workbook/reading.ts'
 import type {FieldChange, ValueField} from './import.ts'
 
 /** The values of an official that are compared with a row. */
 type Stored = OfficialValues & {id: string; version: number}
 
-type Planned = {row: number; nationalId: string; warnings: ReadingWarning[]}
+type Planned = {row: number; nationalId: string; warnings: Remark[]}
 
 export type PlannedRow<S = Stored> =
   | (Planned & {outcome: 'created'; official: OfficialRead})
@@ -32,7 +37,11 @@ export function planRow<S extends Stored>(
 ): PlannedRow<S> {
   const {row, official} = read
   const wanted = stored ? overStored(read, stored, officeOf) : official
-  const planned = {row, nationalId: official.nationalId, warnings: ignoredCells(read, wanted)}
+  const planned = {
+    row,
+    nationalId: official.nationalId,
+    warnings: [...ignoredCells(read, wanted), ...otherNumber(read, wanted)],
+  }
   const problems = [...unfilledCells(read, stored, wanted), ...mismatchedLevel(read, wanted)]
   if (problems.length > 0) return {...planned, outcome: 'refused', name: nameOf(official), problems}
   if (!stored) return {...planned, outcome: 'created', official}
@@ -68,6 +77,36 @@ const refuse = ({row, official}: RowRead, why: 'taken' | 'notYours'): Refused =>
   ],
 })
 
+const sameWords = (one: string, other: string) => searchText(one) === searchText(other)
+const sameText = (one: string, other: string) => cleanText(one) === other
+
+const comparisons: Partial<Record<ValueField, (stored: string, written: string) => boolean>> = {
+  firstName: sameText,
+  surname: sameText,
+  positionNumber: (one, other) => numberKey(one) === numberKey(other),
+  positionTitle: sameWords,
+  education: sameWords,
+  phone: samePhone,
+}
+
+/** The same value in another writing is no change. A title may have been stored with its level. */
+function isSame(field: ValueField, stored: OfficialValues, official: OfficialRead): boolean {
+  const [one, other] = [stored[field], official[field]]
+  if (one === other || typeof one !== 'string' || typeof other !== 'string') return one === other
+  if (field === 'positionTitle' && sameWords(one, other + official.positionLevel)) return true
+  return comparisons[field]?.(one, other) ?? false
+}
+
+/** `0011` may be another post than `11`. */
+function otherNumber(
+  {row, official: {positionNumber: number}}: RowRead,
+  {positionNumber: stored}: OfficialValues,
+): Remark[] {
+  if (number === stored || number === null || stored === null || number === plainNumber(stored)) return []
+  const problem = {key: 'workbook.positionNumber.otherWriting', values: {number, stored}}
+  return [{row, column: headingOf('positionNumber'), problem}]
+}
+
 /** The new values of the official. Columns that the file does not have leave what is stored. */
 function overStored(
   {official, present, groupOpen}: RowRead,
@@ -75,7 +114,8 @@ function overStored(
   officeOf: (unitId: string) => string | undefined,
 ): OfficialValues {
   const wanted: Record<string, unknown> = valuesOf(stored)
-  for (const field of present) if (field !== 'nationalId') wanted[field] = official[field]
+  for (const field of present)
+    if (field !== 'nationalId' && !isSame(field, stored, official)) wanted[field] = official[field]
   if (groupOpen && officeOf(stored.unitId) === official.unitId) wanted.unitId = stored.unitId
   if (wanted.personnelType !== civilServant) wanted.positionType = wanted.positionLevel = null
   return wanted as OfficialValues
@@ -108,7 +148,7 @@ function mismatchedLevel({row, present}: RowRead, {positionType, positionLevel}:
  * The cells that are ignored, because the register says that the official is no civil servant and the file does not
  * say what he is.
  */
-function ignoredCells({row, official, present}: RowRead, {personnelType}: OfficialValues): ReadingWarning[] {
+function ignoredCells({row, official, present}: RowRead, {personnelType}: OfficialValues): Remark[] {
   if (personnelType === civilServant || present.includes('personnelType')) return []
   return (['positionType', 'positionLevel'] as const)
     .filter((field) => official[field] !== null)

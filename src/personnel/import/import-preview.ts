@@ -1,14 +1,18 @@
 // Reads the file of an import and stores what would become of each row. The register is not changed.
+
 import type {JobResult, JobRun} from '../../platform/jobs/index.ts'
 import {conflict, notFound, Refusal} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
+import type {CellProblem, Remark} from '../../platform/table/reading.ts'
+import {keepReading, keptTable} from '../../platform/table/sent/sent.actions.ts'
 import {inWork} from '../../platform/work.ts'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
-import type {CellProblem, ReadingWarning, WorkbookReading} from '../workbook/reading.ts'
+import type {WorkbookReading} from '../workbook/reading.ts'
 import {deleteRows, imports, insertRows} from './import.store.ts'
 import {importAddress} from './import.ts'
+import {clearing} from './import-cleared.ts'
 import {importDirectory} from './import-directory.ts'
-import {addTo, draftOf, draftOfRefused, emptyTally, sortWarnings, type Tally} from './import-draft.ts'
+import {addTo, draftOf, draftOfRefused, emptyTally, type Tally, warningsByRow} from './import-draft.ts'
 import {planRows} from './import-match.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
@@ -17,25 +21,23 @@ const rowsAtOnce = 1000
 const read = 0.4
 
 /** If it runs again after a crash, it replaces what it had stored. Returns null when the program is closing. */
-export async function previewImport(
-  parts: Parts,
-  run: JobRun,
-  importId: string,
-  contentOf: (fileId: string) => Promise<Uint8Array>,
-): Promise<JobResult | null> {
+export async function previewImport(parts: Parts, run: JobRun, importId: string): Promise<JobResult | null> {
   const {caller, progress, signal} = run
   const row = await imports.one(parts.db, caller.ability, importId)
   if (!row?.fileId) throw notFound()
   await clear(parts, run, importId)
   progress(0.05, {key: 'import.doing.reading'})
   const directory = await importDirectory(parts.db, caller.ability)
-  const reading = await readOrRefuse(await contentOf(row.fileId), {
+  const {bytes, answers} = await keptTable(parts, row.fileId)
+  const reading = await readOrRefuse(bytes, {
+    answers,
     units: directory.units,
     today: parts.clock.today(),
   })
   if (reading.read === 0 && reading.problems.length > 0) return conclude(parts, run, row, reading, emptyTally())
   progress(read, {key: 'import.doing.comparing', values: {rows: reading.read}})
-  const {ofRows: warnings, ofFile} = sortWarnings(reading)
+  const warnings = warningsByRow(reading)
+  const cleared = clearing(directory.namesOf)
   const context = {keys: parts.keys, importId, namesOf: directory.namesOf, warnings}
   const tally = emptyTally()
   const write = async (drafts: ImportRowTable[]) => {
@@ -44,16 +46,17 @@ export async function previewImport(
     const {created, changed, unchanged, refused} = tally
     progress(read + ((1 - read) * (created + changed + unchanged + refused)) / reading.read)
   }
-  const {refused, rows, headings} = reading
+  const {refused, rows} = reading
   for (let from = 0; from < refused.length; from += rowsAtOnce) {
     if (signal.aborted) return null
-    await write(refused.slice(from, from + rowsAtOnce).map((each) => draftOfRefused(each, headings, context)))
+    await write(refused.slice(from, from + rowsAtOnce).map((each) => draftOfRefused(each, context)))
   }
   for await (const planned of planRows(parts.db, {keys: parts.keys, ability: caller.ability, directory, rows})) {
     if (signal.aborted) return null
+    cleared.add(planned)
     await write(planned.map((each) => draftOf(each, context)))
   }
-  return conclude(parts, run, row, {...reading, warnings: ofFile}, tally)
+  return conclude(parts, run, row, reading, tally, cleared.remarks())
 }
 
 async function clear(parts: Parts, {caller}: JobRun, importId: string): Promise<void> {
@@ -70,13 +73,25 @@ async function readOrRefuse(
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     const problem: CellProblem = {row: 0, column: '', value: '', problem: error.told, hint: null}
-    return {read: 0, rows: [], refused: [], problems: [problem], warnings: [], headings: []}
+    return {
+      read: 0,
+      rows: [],
+      refused: [],
+      problems: [problem],
+      warnings: [],
+      table: {sheets: [], questions: [], remarks: [], problems: [problem]},
+    }
   }
 }
 
-type Read = {read: number; problems: CellProblem[]; warnings: ReadingWarning[]}
-
-async function conclude(parts: Parts, run: JobRun, seen: ImportTable, reading: Read, tally: Tally) {
+async function conclude(
+  parts: Parts,
+  run: JobRun,
+  seen: ImportTable,
+  reading: WorkbookReading,
+  tally: Tally,
+  cleared: Remark[] = [],
+) {
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
   const result: JobResult = {location: importAddress(seen.id)}
   await inWork(parts, run.caller, async (work) => {
@@ -89,11 +104,13 @@ async function conclude(parts: Parts, run: JobRun, seen: ImportTable, reading: R
       state,
       rowsRead: reading.read,
       problems: isUnreadable ? JSON.stringify(reading.problems) : null,
-      warnings: JSON.stringify(reading.warnings),
+      warnings: JSON.stringify([...reading.table.remarks, ...cleared]),
+      sheets: JSON.stringify(reading.table.sheets),
       touched: null,
       readAt: work.now,
     } as const
     await imports.change(work, row, read, state, {after: {created, changed, unchanged, refused}})
+    await keepReading(work, parts.keys, row.id, reading.table)
     await run.conclude(work, result)
   })
   return result

@@ -1,20 +1,26 @@
 // The report of an import for the command line and for other programs: the output of `import officials --json`.
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Message} from '../../platform/refusal.ts'
+import {type CellProblem, openQuestions, type Remark, rowAt} from '../../platform/table/reading.ts'
 import {headingOf} from '../workbook/columns.ts'
-import type {CellProblem, ReadingWarning, WorkbookReading} from '../workbook/reading.ts'
+import type {WorkbookReading} from '../workbook/reading.ts'
 import type {ImportCounts} from './import.ts'
+import {clearing} from './import-cleared.ts'
 import type {ImportDirectory} from './import-directory.ts'
 import type {Planned} from './import-match.ts'
 import {cellsChanged} from './import-row.ts'
 import {plain} from './import-value.ts'
 
+type Place = ReturnType<typeof rowAt>
+
 /** `before` and `after` are plain text: days as `YYYY-MM-DD`, pay in baht without commas, null for empty. */
 export type ImportReport = ImportCounts & {
   read: number
-  problems: {row: number; column: string; value: string; problem: string; hint: string}[]
-  warnings: {row?: number; column?: string; problem: string}[]
-  changes: {row: number; column: string; before: string | null; after: string | null}[]
+  problems: (Place & {column: string; value: string; problem: string; hint: string})[]
+  warnings: (Partial<Place> & {column?: string; problem: string})[]
+  changes: (Place & {column: string; before: string | null; after: string | null})[]
+  /** Those that are open. Each of the `choices` may be given as the answer; `rows` is how many wait for it. */
+  questions: {id: string; question: string; column?: string; value?: string; choices: string[]; rows: number}[]
 }
 
 export type Reporting = {report: ImportReport; add(planned: readonly Planned[]): void; finish(): ImportReport}
@@ -29,7 +35,7 @@ export function reporting(reading: WorkbookReading, {namesOf}: ImportDirectory, 
     problem: say(problem),
     hint: say(hint),
   })
-  const warningOf = ({problem, ...where}: ReadingWarning) => ({...where, problem: say(problem)})
+  const warningOf = ({problem, ...where}: Remark) => ({...where, problem: say(problem)})
   const report: ImportReport = {
     read: reading.read,
     created: 0,
@@ -37,12 +43,22 @@ export function reporting(reading: WorkbookReading, {namesOf}: ImportDirectory, 
     unchanged: 0,
     refused: reading.refused.length,
     problems: reading.problems.map(problemOf),
-    warnings: reading.warnings.map(warningOf),
+    warnings: [...reading.table.remarks, ...reading.warnings].map(warningOf),
     changes: [],
+    questions: openQuestions(reading.table).map(({id, asks, column, value, choices, rows}) => ({
+      id,
+      question: say(asks),
+      ...(column !== undefined && {column}),
+      ...(value !== undefined && {value}),
+      choices: choices.map(({value, label}) => (typeof label === 'string' ? label : value)),
+      rows,
+    })),
   }
+  const cleared = clearing(namesOf)
   return {
     report,
     add(planned) {
+      cleared.add(planned)
       for (const row of planned) {
         report[row.outcome] += 1
         for (const warning of row.warnings) report.warnings.push(warningOf(warning))
@@ -58,8 +74,11 @@ export function reporting(reading: WorkbookReading, {namesOf}: ImportDirectory, 
       }
     },
     finish() {
+      report.warnings.push(...cleared.remarks().map(warningOf))
       report.problems.sort(byRow)
       report.warnings.sort(byRow)
+      for (const each of [...report.problems, ...report.warnings, ...report.changes])
+        if (each.row !== undefined) Object.assign(each, rowAt(each.row, reading.table.sheets))
       return report
     },
   }

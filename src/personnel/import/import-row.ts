@@ -1,9 +1,10 @@
 // A stored row of an import. Its content is encrypted; which columns it concerns can be queried.
 import {openBytes, sealBytes} from '../../platform/encryption.ts'
 import type {Keys} from '../../platform/secrets.ts'
+import type {CellProblem, Remark} from '../../platform/table/reading.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {type ColumnField, columns} from '../workbook/columns.ts'
-import type {CellProblem, OfficialRead, ReadingWarning} from '../workbook/reading.ts'
+import type {OfficialRead} from '../workbook/reading.ts'
 import type {FieldChange, Value} from './import.ts'
 
 /** The person in the row, and what its outcome needs: all values of a new official, the changes, or the problems. */
@@ -15,7 +16,7 @@ export type RowContent = {
   /** The former retirement day, if the change leads to another one. */
   retiresOn?: Day | null
   problems?: CellProblem[]
-  warnings?: ReadingWarning[]
+  warnings?: Remark[]
 }
 
 const purpose = (importId: string, row: number) => `import_row.content ${importId} ${row}`

@@ -1,13 +1,15 @@
 // The rows in the preview of an import: the person, what becomes of him, and why.
+
 import {formModel} from '../../platform/http/form.ts'
 import {type Lang, type Translate, translator} from '../../platform/messages/index.ts'
 import type {Message} from '../../platform/refusal.ts'
+import {rowAt} from '../../platform/table/reading.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {isDay} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import {isNationalId, maskNationalId} from '../../platform/thai/national-id.ts'
 import {columns, headingOf} from '../workbook/columns.ts'
-import {type ImportOutcome, type ImportState, importAddress, type Value} from './import.ts'
+import {type ImportOutcome, type ImportState, importAddress, sheetsOf, type Value} from './import.ts'
 import {cellsChanged, columnsIn, type RowContent, type UnitNames} from './import-row.ts'
 import {type RowFilter, type RowsRead, type View, views} from './import-rows.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
@@ -24,7 +26,7 @@ export function rowsPage(row: ImportTable, {filter, rows, more}: RowsRead, shown
     filters: filtersOf(row, filter, t),
     chips: column === '' ? [] : [{label: headingNamed(column), href: addressOf(row.id, {view})}],
     clear: addressOf(row.id, {view}),
-    items: rows.map((each) => rowModel(each, each.content, {state: row.state, ...shown})),
+    items: rows.map((each) => rowModel(each, each.content, {state: row.state, sheets: sheetsOf(row), ...shown})),
     next,
     total: column === '' ? countOf(row, view) : null,
     pager: {more: after > 0 || more, first: after > 0 ? addressOf(row.id, {view, column}) : null, next},
@@ -99,15 +101,20 @@ export const outcomeBadge = (outcome: ImportOutcome, t: Translate) => ({
 
 type Row = Pick<ImportRowTable, 'sheetRow' | 'outcome' | 'officialId'>
 
-type Shown = {state: ImportState; namesOf: UnitNames; lang: Lang}
+type Shown = {state: ImportState; sheets: readonly string[]; namesOf: UnitNames; lang: Lang}
 
 /** One row. National ids are always masked. A new official has a page only once he is imported. */
-export function rowModel({sheetRow, outcome, officialId}: Row, content: RowContent, {state, namesOf, lang}: Shown) {
+export function rowModel(
+  {sheetRow, outcome, officialId}: Row,
+  content: RowContent,
+  {state, sheets, namesOf, lang}: Shown,
+) {
   const t = translator(lang)
   const say = (message: Message | null | undefined) => (message ? t(message.key, message.values) : null)
   const exists = outcome === 'created' ? state === 'applied' : outcome !== 'refused'
   return {
-    row: sheetRow,
+    sheet: null,
+    ...rowAt(sheetRow, sheets),
     name: content.name || t('import.row.nameless'),
     nationalId: masked(content.nationalId),
     outcome: outcomeBadge(outcome, t),

@@ -1,8 +1,6 @@
 // Reads the rows of an import: one page of the preview, or all refused rows.
 import type {Reader} from '../../platform/db/database.ts'
 import type {Keys} from '../../platform/secrets.ts'
-import {cellsOfRows} from '../workbook/cells-of-rows.ts'
-import type {RefusedRow} from '../workbook/reading.ts'
 import {type RowQuestion, rowsOf} from './import.store.ts'
 import {importOutcomes} from './import.ts'
 import {type ColumnSet, columnSet, openRow, type RowContent, warned} from './import-row.ts'
@@ -61,7 +59,7 @@ function firstView({created, changed, refused}: ImportTable): View {
 
 function readFilter(row: ImportTable, query: Query): RowFilter {
   const text = (name: string) => (typeof query[name] === 'string' ? query[name] : '')
-  const number = (given: string) => (/^\d{1,7}$/.test(given) ? Number(given) : 0)
+  const number = (given: string) => (/^\d{1,9}$/.test(given) ? Number(given) : 0)
   const sought = number(text('q').trim())
   return {
     // a row that is looked for by its number may have any outcome
@@ -84,8 +82,8 @@ const open = (
 
 const rowsAtOnce = 1000
 
-/** All refused rows with their cells, which are read from the file again. */
-export async function refusedRows({db, keys}: Parts, {id}: Pick<ImportTable, 'id'>, bytes: Uint8Array) {
+/** All refused rows with their problems. */
+export async function refusedRows({db, keys}: Parts, {id}: Pick<ImportTable, 'id'>) {
   const rows: OpenedRow[] = []
   for (let after = 0; ; ) {
     const some = await rowsOf(db, id, {outcomes: ['refused'], touched: 0, after, limit: rowsAtOnce})
@@ -94,11 +92,5 @@ export async function refusedRows({db, keys}: Parts, {id}: Pick<ImportTable, 'id
     after = last.sheetRow
     rows.push(...some.map((row) => open(keys, row)))
   }
-  const cells = await cellsOfRows(bytes, [1, ...rows.map(({sheetRow}) => sheetRow)])
-  const refused: RefusedRow[] = rows.map(({sheetRow, content}) => ({
-    row: sheetRow,
-    cells: cells.get(sheetRow) ?? [],
-    problems: content.problems ?? [],
-  }))
-  return {headings: cells.get(1) ?? [], refused}
+  return rows.map(({sheetRow, content}) => ({row: sheetRow, problems: content.problems ?? []}))
 }

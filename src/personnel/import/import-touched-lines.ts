@@ -1,10 +1,11 @@
 // The rows whose officials were changed meanwhile, with who did it and when, if the reader may know.
 import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import {rowsNamed} from '../../platform/table/reading.ts'
 import {latestEvents} from '../../platform/trail/index.ts'
 import {visibleOfficials} from '../official/official-records.store.ts'
 import type {TouchedLine} from './import.page.ts'
-import type {TouchedRow} from './import.ts'
+import {sheetsOf, type TouchedRow} from './import.ts'
 import {nameOf} from './import-plan.ts'
 import type {ImportTable} from './tables.ts'
 
@@ -13,7 +14,7 @@ const mostShown = 20
 export async function touchedLines(
   {db}: {db: Reader},
   ability: Ability,
-  {touched}: Pick<ImportTable, 'touched'>,
+  {touched, sheets}: Pick<ImportTable, 'touched' | 'sheets'>,
 ): Promise<{count: number; rows: TouchedLine[]} | null> {
   if (touched === null) return null
   const {count, rows} = JSON.parse(touched) as {count: number; rows: TouchedRow[]}
@@ -27,7 +28,7 @@ export async function touchedLines(
       const official = officials.get(officialId)
       const event = events.get(officialId)
       return {
-        row,
+        row: rowsNamed([row], sheetsOf({sheets})),
         officialId: official?.id ?? null,
         name: official ? nameOf(official) : null,
         by: official ? (event?.actor ?? null) : null,

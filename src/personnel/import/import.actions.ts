@@ -1,16 +1,14 @@
 import {canSome} from '../../platform/access/ability.ts'
+import type {Reader} from '../../platform/db/database.ts'
 import {seal, unseal} from '../../platform/encryption.ts'
-import {removeFile, storeFile, tidyName} from '../../platform/files/index.ts'
-import {newId} from '../../platform/ids.ts'
 import {jobProgress, planJob} from '../../platform/jobs/index.ts'
 import {conflict, forbidden} from '../../platform/refusal.ts'
 import type {Keys} from '../../platform/secrets.ts'
-import {readSetting} from '../../platform/settings/index.ts'
-import type {SheetKind} from '../../platform/sheets/file-kind.ts'
-import type {Work} from '../../platform/work.ts'
-import {registrars} from '../abilities.ts'
-import {allUnits} from '../unit/unit.store.ts'
-import {sheetFile} from '../workbook/listed-rows.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {dropTable, keptUntil} from '../../platform/table/sent/sent.actions.ts'
+import type {Intake} from '../../platform/table/sent/sent.intake.ts'
+import type {Caller, Work} from '../../platform/work.ts'
+import {keptUnits, officeOfSender} from '../workbook/office.ts'
 import {deleteRows, imports, insertImport} from './import.store.ts'
 import {type ImportVerb, importAddress, importJobs, importsAddress, mayIn} from './import.ts'
 import {orderNeeded, tooManyMoved} from './import-moves.ts'
@@ -52,6 +50,7 @@ export async function newImport(
     problems: null,
     warnings: null,
     touched: null,
+    sheets: null,
     uploadedAt: work.now,
     readAt: null,
     appliedAt: null,
@@ -63,54 +62,42 @@ export async function newImport(
   }
 }
 
-/** When the encrypted workbook will be deleted. */
-export async function keptUntil({db, now, today}: Pick<Work, 'db' | 'now' | 'today'>): Promise<string> {
-  const keptDays = await readSetting(db, 'imports.keptDays', today)
-  return new Date(Date.parse(now) + keptDays * 86_400_000).toISOString()
-}
-
 /**
  * The unit whose people the importer keeps, if it is only one. Others who keep that unit may see the import. The
  * console has no unit, because it keeps them all.
  */
-async function homeUnit({db, actor}: Work): Promise<string | null> {
-  if (actor.kind !== 'account') return (await allUnits(db)).find(({kind}) => kind === 'province')?.id ?? null
-  const kept = actor.grants.filter(
-    ({role, scopeKind}) => scopeKind === 'unit' && registrars.some((each) => each === role),
-  )
-  const [only, ...others] = new Set(kept.map(({scopeId}) => scopeId))
-  return others.length === 0 ? (only ?? null) : null
-}
+const homeUnit = async ({db, actor}: Pick<Work, 'actor'> & {db: Reader}): Promise<string | null> =>
+  actor.kind === 'account' && keptUnits(actor).length !== 1 ? null : (await officeOfSender(db, actor)).unitId
 
-/** Stores a workbook, encrypted, and plans the job to read it. @returns the address of the import */
-export async function startImport(
-  work: Work,
-  keys: Keys,
-  sent: {name: string; bytes: Uint8Array; kind: SheetKind},
-): Promise<string> {
-  if (!canSome(work.ability, 'create', 'Official')) throw forbidden()
-  const id = newId()
-  const row = await newImport(work, keys, {id, fileName: tidyName(sent.name), fileId: null})
-  const {unitId, expiresAt} = row
-  const stored = {...sheetFile(sent), sealWith: keys, expiresAt}
-  const fileId = await storeFile(work, {...stored, subject: 'Import', subjectId: id, unitId})
-  const jobId = await planFor(work, 'preview', id)
-  await insertImport(work.db, {...row, fileId, jobId})
-  imports.tell(work, row, 'uploaded')
-  return importAddress(id)
+/** A personnel workbook is read by a job. @throws Refusal forbidden */
+export async function officialsIntake({db, keys}: Parts, {actor, ability}: Caller): Promise<Intake> {
+  if (!canSome(ability, 'create', 'Official')) throw forbidden()
+  const unitId = await homeUnit({db, actor})
+  return {
+    office: await officeOfSender(db, actor),
+    from: {label: 'import.title', href: importsAddress},
+    keptWith: (subjectId) => ({subject: 'Import', subjectId, unitId}),
+    async later(work, {id, name: fileName, again}) {
+      if (again) return {location: await planImport(work, {id, version: null}, 'preview')}
+      const row = await newImport(work, keys, {id, fileName, fileId: id})
+      await insertImport(work.db, {...row, jobId: await planFor(work, 'preview', id)})
+      imports.tell(work, row, 'uploaded')
+      return {location: importAddress(id), said: {key: 'import.said.uploaded'}}
+    },
+  }
 }
 
 const planFor = (work: Work, verb: keyof typeof importJobs, importId: string): Promise<string> =>
   planJob(work.db, {kind: importJobs[verb], payload: {importId}, accountId: work.actor.accountId})
 
-type Seen = {id: string; version: number}
+type Seen = {id: string; version: number | null}
 
 /** Locks the import, if it is as the person saw it, its state allows the verb, and no job is running for it. */
 async function heldFor(work: Work, {id, version}: Seen, verb: ImportVerb): Promise<ImportTable> {
   const row = await imports.held(work, id, verb, null)
   const job = row.jobId ? await jobProgress(work.db, row.jobId) : null
   if (job?.state === 'waiting' || job?.state === 'running') throw conflict('import.problem.underWay')
-  if (row.version !== version) throw conflict('import.problem.changedMeanwhile')
+  if (version !== null && row.version !== version) throw conflict('import.problem.changedMeanwhile')
   if (!mayIn(verb, row.state)) throw conflict(`import.problem.not.${verb}`)
   return row
 }
@@ -140,11 +127,6 @@ export async function removeImport(work: Work, seen: Seen): Promise<string> {
 
 export async function disposeOf(work: Work, row: ImportTable, verb: 'removed' | 'forgotten'): Promise<void> {
   while ((await deleteRows(work.db, row.id, rowsAtOnce)) > 0);
-  if (row.fileId) await removeFile(work, row.fileId).catch(unlessGone)
+  if (row.fileId) await dropTable(work, row.fileId)
   await imports.remove(work, row, verb)
-}
-
-/** The file may have expired before the import did. */
-function unlessGone(error: unknown): void {
-  if ((error as {kind?: string}).kind !== 'not-found') throw error
 }

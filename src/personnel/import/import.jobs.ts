@@ -1,15 +1,11 @@
 // The jobs of an import: reading it for the preview, applying it, undoing it, and deleting it when it expires.
-import {fileContent} from '../../platform/files/index.ts'
 import type {JobRunner} from '../../platform/jobs/index.ts'
 import {inWork} from '../../platform/work.ts'
 import {disposeOf} from './import.actions.ts'
 import {expiredImports} from './import.store.ts'
 
-const preview: JobRunner = async (parts, run) => {
-  const {previewImport} = await import('./import-preview.ts')
-  const pieces = (fileId: string) => Array.fromAsync(fileContent(parts, fileId))
-  return previewImport(parts, run, String(run.payload.importId), async (fileId) => Buffer.concat(await pieces(fileId)))
-}
+const preview: JobRunner = async (parts, run) =>
+  (await import('./import-preview.ts')).previewImport(parts, run, String(run.payload.importId))
 
 const apply: JobRunner = async (parts, run) =>
   (await import('./import-apply.ts')).applyImport(parts, run, String(run.payload.importId))

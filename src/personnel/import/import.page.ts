@@ -1,15 +1,17 @@
 // The page of an import: what it would do or did, what prevents it, and what can be done with it.
+
 import {type Ability, can, canSome} from '../../platform/access/ability.ts'
 import {formModel} from '../../platform/http/form.ts'
 import {newId} from '../../platform/ids.ts'
 import type {JobProgress} from '../../platform/jobs/index.ts'
 import type {Lang, Translate} from '../../platform/messages/index.ts'
 import type {Message} from '../../platform/refusal.ts'
+import type {CellProblem, Remark} from '../../platform/table/reading.ts'
 import {formatInstant} from '../../platform/thai/buddhist-date.ts'
 import {daysBetween} from '../../platform/thai/day.ts'
 import {ordersAddress} from '../order/order.ts'
-import type {CellProblem, ReadingWarning} from '../workbook/reading.ts'
 import {type ImportState, type ImportVerb, importAddress, importsAddress, mayIn} from './import.ts'
+import {clearedKey} from './import-cleared.ts'
 import type {TooMany} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
 
@@ -31,7 +33,7 @@ export const isUnderWay = (job: JobProgress | null): boolean => job?.state === '
 
 /** A row whose official was changed meanwhile, with what the reader may know of it. */
 export type TouchedLine = {
-  row: number
+  row: string
   officialId: string | null
   name: string | null
   by: string | null
@@ -44,6 +46,7 @@ export type ImportSeen = {
   job: JobProgress | null
   touched: {count: number; rows: TouchedLine[]} | null
   tooMany: TooMany | null
+  unanswered: number
   ability: Ability
   t: Translate
   lang: Lang
@@ -70,7 +73,18 @@ export function importPage(seen: ImportSeen) {
     progress: underWay && job ? progressOf(job, t) : null,
     failed: job?.state === 'failed' && job.error ? say(job.error, t) : null,
     unreadable: row.state === 'unreadable' ? unreadableOf(row, t) : null,
-    remarks: remarksOf(row, t),
+    remarks: remarksOf(
+      warningsOf(row).filter((each) => !isCleared(each)),
+      'info',
+      'import.page.warnings',
+      t,
+    ),
+    cleared: remarksOf(
+      row.state === 'previewed' ? warningsOf(row).filter(isCleared) : [],
+      'attention',
+      'import.page.cleared',
+      t,
+    ),
     touched: touchedOf(seen),
     orderNeeded: orderNeededOf(seen),
     facts: aboutOf(seen),
@@ -114,21 +128,23 @@ function unreadableOf({problems}: ImportTable, t: Translate) {
   return {tone: 'attention', title: t('import.page.unreadable'), text: null, items}
 }
 
-const mostRemarks = 10
+const warningsOf = ({warnings}: ImportTable): Remark[] => JSON.parse(warnings ?? '[]')
 
-function remarksOf({warnings}: ImportTable, t: Translate) {
-  const found = JSON.parse(warnings ?? '[]') as ReadingWarning[]
+const isCleared = ({problem}: Remark): boolean => problem.key === clearedKey
+
+const mostRemarks = 30
+
+function remarksOf(found: readonly Remark[], tone: string, title: string, t: Translate) {
   if (found.length === 0) return null
-  const items = found.slice(0, mostRemarks).map(({row, problem}) => ({
-    text:
-      row !== undefined && row > 1
-        ? `${t('import.touched.rowHidden', {row})}${t('layout.colon')}${say(problem, t)}`
-        : say(problem, t),
+  const items = found.slice(0, mostRemarks).map(({row = 0, problem}) => ({
+    text: [problem.key === 'workbook.row.noOfficial' && t('import.touched.rowHidden', {row}), say(problem, t)]
+      .filter(Boolean)
+      .join(t('layout.colon')),
     href: null,
   }))
   const more = found.length - items.length
   if (more > 0) items.push({text: t('import.page.moreWarnings', {count: more}), href: null})
-  return {tone: 'info', title: t('import.page.warnings'), text: null, items}
+  return {tone, title: t(title), text: null, items}
 }
 
 function touchedOf({row, touched, t}: ImportSeen) {
@@ -174,7 +190,7 @@ function aboutOf({row, fileName, t, lang}: ImportSeen) {
 }
 
 /** The actions that are possible now, each with its consequences for the person to confirm. */
-function actionsOf({row, ability, tooMany, t}: ImportSeen, underWay: boolean) {
+function actionsOf({row, ability, tooMany, unanswered, t}: ImportSeen, underWay: boolean) {
   const {created, changed, refused, version} = row
   const may = (verb: ImportVerb) => !underWay && mayIn(verb, row.state) && can(ability, verb, 'Import', row)
   const form = () => formModel({fields: [], submission: newId(), version}, {}, [], t)
@@ -188,7 +204,7 @@ function actionsOf({row, ability, tooMany, t}: ImportSeen, underWay: boolean) {
   return {
     can: {
       apply: may('apply') && isEffective && tooMany === null,
-      preview: may('preview') && row.fileId !== null,
+      preview: may('preview') && row.state !== 'unreadable' && row.fileId !== null,
       reverse: may('reverse') && isEffective,
       remove: may('remove'),
       send: !underWay && row.state === 'unreadable' && canSome(ability, 'create', 'Official'),
@@ -200,6 +216,10 @@ function actionsOf({row, ability, tooMany, t}: ImportSeen, underWay: boolean) {
       follows: [
         ...effect('apply'),
         ...(refused > 0 ? [t('import.apply.refused', {count: refused})] : []),
+        ...warningsOf(row)
+          .filter(isCleared)
+          .map(({problem}) => t('import.apply.cleared', problem.values)),
+        ...(unanswered > 0 ? [t('import.apply.unanswered', {count: unanswered})] : []),
         t('import.apply.together'),
         t('import.apply.undo', {days}),
       ],

@@ -1,7 +1,6 @@
 import {canSome} from '../../platform/access/ability.ts'
-import {fileContent} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
+import {actionRoute, callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {sendWorkbook} from '../../platform/http/send-workbook.ts'
@@ -11,14 +10,17 @@ import {forbidden, notFound} from '../../platform/refusal.ts'
 import {recordSeen} from '../../platform/seen.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {refusedWorkbook} from '../../platform/table/refused-workbook.ts'
+import {keptTable, receiveTable} from '../../platform/table/sent/sent.actions.ts'
+import {readingPanel} from '../../platform/table/sent/sent.page.ts'
+import {sentOf} from '../../platform/table/sent/sent.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
-import {sheetSent} from '../workbook/listed-rows.ts'
-import {refusedWorkbook} from '../workbook/refused-workbook.ts'
-import {openFileName, planImport, removeImport, startImport} from './import.actions.ts'
-import {importPage} from './import.page.ts'
+import {cellsOfRows} from '../workbook/cells-of-rows.ts'
+import {openFileName, planImport, removeImport} from './import.actions.ts'
+import {importPage, isUnderWay} from './import.page.ts'
 import {imports, importsOf} from './import.store.ts'
-import {importsAddress, seenVersion} from './import.ts'
+import {importsAddress, mayIn, seenVersion} from './import.ts'
 import {importDirectory} from './import-directory.ts'
 import {exampleWorkbook} from './import-example.ts'
 import {importsPage} from './import-list.page.ts'
@@ -35,7 +37,7 @@ export function importRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: importsAddress,
     show: (ctx, given) => listImports(ctx, parts, given),
-    submit: (ctx) => upload(ctx, parts),
+    submit: (ctx) => receiveTable(ctx, parts, 'officials'),
   })
   router.get(`${importsAddress}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
   router.get(`${importsAddress}/:id`, (ctx) => showImport(ctx as Ctx, parts))
@@ -70,14 +72,6 @@ async function listImports(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   show(ctx, parts, 'personnel/import/index', model, given.status)
 }
 
-/** The kind of file is checked before it is stored, so that a program disguised as a workbook is never kept. */
-async function upload(ctx: Ctx, parts: Parts): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'create', 'Official')) throw forbidden()
-  const file = await sheetSent(ctx.state.uploads)
-  const location = await inWork(parts, callerOf(ctx), (work) => startImport(work, parts.keys, file))
-  return {location, said: {key: 'import.said.uploaded'}, created: true}
-}
-
 async function load(ctx: Ctx, parts: Parts): Promise<ImportTable> {
   const row = await imports.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
@@ -95,8 +89,11 @@ async function showImport(ctx: Ctx, parts: Parts): Promise<void> {
   const tooMany =
     row.state === 'previewed' ? await tooManyMoved({db: parts.db, today: parts.clock.today()}, row.id) : null
   const {events, all} = await timelineFor(parts, caller, 'Import', row.id, lang)
+  const sent = isUnderWay(job) ? null : await sentOf(parts, row.fileId)
+  const reading = readingPanel(ctx, sent, mayIn('preview', row.state))
   show(ctx, parts, 'personnel/import/show', {
-    ...importPage({...seen, touched, tooMany}),
+    ...importPage({...seen, touched, tooMany, unanswered: reading?.questions.length ?? 0}),
+    reading,
     ...rowsPage(row, await readRows(parts, row, ctx.query), {namesOf, lang}),
     history: events,
     allHistory: all,
@@ -113,11 +110,13 @@ async function sendExample(ctx: Ctx): Promise<void> {
 async function sendRefused(ctx: Ctx, parts: Parts): Promise<void> {
   const row = await load(ctx, parts)
   if (row.fileId === null || row.refused === 0) throw notFound()
-  const pieces = await Array.fromAsync(fileContent(parts, row.fileId))
-  const found = await refusedRows(parts, row, Buffer.concat(pieces))
+  const refused = await refusedRows(parts, row)
+  const {units} = await importDirectory(parts.db, ctx.state.caller.ability)
+  const rows = refused.map((each) => each.row)
+  const table = await cellsOfRows({...(await keptTable(parts, row.fileId)), units, today: parts.clock.today(), rows})
   await recordSeen(parts, ctx.state.caller, async (work) =>
-    imports.tell(work, row, 'downloaded', {after: {refused: found.refused.length}}),
+    imports.tell(work, row, 'downloaded', {after: {refused: refused.length}}),
   )
   const name = `${wordsFor(ctx)('import.page.refusedName')} ${openFileName(parts.keys, row).replace(/\.[^.]*$/, '')}`
-  sendWorkbook(ctx, name, await refusedWorkbook(found, ctx.state.lang))
+  sendWorkbook(ctx, name, await refusedWorkbook(table, refused, ctx.state.lang))
 }

@@ -22,7 +22,7 @@ export type ImportState = (typeof importStates)[number]
 
 /** The states in which each action is allowed. The job that does the work sets the next state. */
 export const allowedIn = {
-  preview: ['reading', 'previewed'],
+  preview: ['reading', 'unreadable', 'previewed'],
   apply: ['previewed'],
   reverse: ['applied'],
   remove: ['unreadable', 'previewed', 'applied', 'reversed'],
@@ -40,6 +40,8 @@ export type Value = string | number | null
 
 /** Salary in satang, days as `YYYY-MM-DD`, a unit by its id. */
 export type FieldChange = {field: ValueField; before: Value; after: Value}
+
+export const sheetsOf = ({sheets}: {sheets: string | null}): string[] => JSON.parse(sheets ?? '[]')
 
 export type TouchedRow = {row: number; officialId: string}
 

@@ -32,6 +32,8 @@ export type ImportTable = {
   problems: string | null
   warnings: string | null
   touched: string | null
+  /** The names of the sheets that were read, as JSON. */
+  sheets: string | null
   uploadedAt: string
   readAt: string | null
   appliedAt: string | null

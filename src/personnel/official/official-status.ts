@@ -10,8 +10,23 @@ export const atWork: OfficialStatus = 'ปฏิบัติราชการ'
 /** Out of service. The file is kept, but the official is no longer counted and does not prevent a unit from being closed. */
 export const leftService: OfficialStatus = 'พ้นจากราชการ'
 
-/** Reads a status; null for an unknown word. An empty text means at work. */
+/** Words with a day after them are not among these: that day may be still to come. */
+const everyday: readonly [RegExp, OfficialStatus][] = [
+  [
+    /^(?:(?:ปฏิบัติ(?:งาน|ราชการ|หน้าที่)|รับราชการ|ทำงาน)(?:ปกติ|อยู่)?|ปกติ|ลา(?:คลอด(?:บุตร)?|ป่วย|กิจ|พักผ่อน|อุปสมบท|บวช))$/,
+    atWork,
+  ],
+  [/^(?:ไป|มา)?ช่วยราชการ/, 'ช่วยราชการ'],
+  [/^(?:ลา(?:ไป)?ศึกษา(?:ต่อ)?|ศึกษาต่อ|ลาเรียน)$/, 'ลาศึกษาต่อ'],
+  [
+    /^(?:ลาออก|เกษียณ(?:อายุ(?:ราชการ)?)?|โอน(?:ออก|ไป)?|เสียชีวิต|ถึงแก่กรรม|(?:ไล่|ปลด|ให้)ออก|พ้นราชการ)(?:แล้ว)?$/,
+    leftService,
+  ],
+]
+
+/** Reads a status by its name or an everyday word; null for an unknown one. An empty text means at work. */
 export function readOfficialStatus(text: string): OfficialStatus | null {
   const word = cleanText(text).replace(/\s/g, '')
-  return word === '' ? atWork : (officialStatuses.find((status) => status === word) ?? null)
+  if (word === '') return atWork
+  return officialStatuses.find((status) => status === word) ?? everyday.find(([words]) => words.test(word))?.[1] ?? null
 }

@@ -19,17 +19,24 @@ export type PersonnelType = (typeof personnelTypes)[number]
 /** The kind of everybody for whom none is given. Only this kind is subject to the civil-service rules. */
 export const civilServant: PersonnelType = 'ข้าราชการ'
 
-const aliases: Readonly<Record<string, PersonnelType>> = {
-  ข้าราชการพลเรือน: 'ข้าราชการ',
-  ข้าราชการพลเรือนสามัญ: 'ข้าราชการ',
-  พนักงานราชการทั่วไป: 'พนักงานราชการ',
-}
+const aliases = new Map(
+  Object.entries<PersonnelType>({
+    ขรก: 'ข้าราชการ',
+    พรก: 'พนักงานราชการ',
+    พนงราชการ: 'พนักงานราชการ',
+    ลจประจำ: 'ลูกจ้างประจำ',
+    ลจป: 'ลูกจ้างประจำ',
+    ข้าราชการพลเรือน: 'ข้าราชการ',
+    ข้าราชการพลเรือนสามัญ: 'ข้าราชการ',
+    พนักงานราชการทั่วไป: 'พนักงานราชการ',
+  }),
+)
 
 /** Reads a kind of staff by any of its usual names; null for an unknown word. An empty text means a civil servant. */
 export function readPersonnelType(text: string): PersonnelType | null {
   const word = cleanText(text).replace(/\s/g, '')
   if (word === '') return civilServant
-  return personnelTypes.find((type) => type === word) ?? aliases[word] ?? null
+  return personnelTypes.find((type) => type === word) ?? aliases.get(word.replaceAll('.', '')) ?? null
 }
 
 /** The subject for events of somebody looking at an official's file, kept apart from those that change it. */

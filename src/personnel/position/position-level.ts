@@ -25,6 +25,13 @@ export const positionLevels: readonly PositionLevel[] = [...new Set(positionType
 /** Codes that mean the same in every system (PS-03). */
 const codedTypes: Readonly<Record<string, PositionType>> = {O: 'ทั่วไป', K: 'วิชาการ'}
 
+/** The abbreviations of everyday writing, without their dots. */
+const abbreviated = new Map(
+  Object.entries({ปง: 'O1', ชง: 'O2', อว: 'O3', ทษ: 'O4', ปก: 'K1', ชก: 'K2', ชพ: 'K3', ชกพ: 'K3', ชช: 'K4', ทว: 'K5'}),
+)
+
+const typeAndLevel = new RegExp(`^(${positionTypes.join('|')})[/,-]?(?:ระดับ)?(.+)$`)
+
 /**
  * M means อำนวยการ in one system and บริหาร in another, and D and S are just as unclear. Only their number is certain
  * (PS-03).
@@ -46,7 +53,7 @@ export function typeOfLevel(level: PositionLevel): PositionType | null {
 
 type Refused = {ok: false; problem: Message; hint: Message}
 type ReadType = {ok: true; type: PositionType} | Refused
-/** `type` is set only by a code; it is null for a word. */
+/** `type` is null where the level alone is written out. */
 type ReadLevel = {ok: true; level: PositionLevel; type: PositionType | null} | Refused
 
 /** Reads a position type such as `วิชาการ` or `ประเภทวิชาการ`; the text must not be empty. */
@@ -58,16 +65,18 @@ export function readPositionType(text: string): ReadType {
 }
 
 /**
- * Reads a level such as `ชำนาญการ`, `ระดับชำนาญการ` or `k 2`. The text must not be empty. `type` is that of the same
- * row, if known.
+ * Reads a level such as `ชำนาญการ`, `ชก.`, `อำนวยการระดับต้น` or `k 2`. The text must not be empty. `type` is that of
+ * the same row, if known.
  */
 export function readPositionLevel(text: string, type: PositionType | null): ReadLevel {
   const word = wordOf(text)
   const ambiguous = ambiguity(word)
   if (ambiguous) return ambiguous
-  const [, letter = '', place = ''] = /^([OK])(\d)$/.exec(word) ?? []
-  const coded = codedTypes[letter] ?? null
-  const level = coded ? levelsOf[coded][Number(place) - 1] : positionLevels.find((each) => each === word)
+  const [, named, rest = word] = typeAndLevel.exec(word) ?? []
+  const [, letter = '', place = ''] = /^([OK])(\d)$/.exec(abbreviated.get(rest.replaceAll('.', '')) ?? rest) ?? []
+  const coded = codedTypes[letter] ?? (named as PositionType | undefined) ?? null
+  const levels: readonly PositionLevel[] = coded ? levelsOf[coded] : positionLevels
+  const level = place ? levels[Number(place) - 1] : levels.find((each) => each === rest)
   if (!level) return unknownLevel(cleanText(text), type)
   const belongs = type === null || (levelBelongsTo(level, type) && (coded === null || coded === type))
   if (belongs) return {ok: true, level, type: coded}

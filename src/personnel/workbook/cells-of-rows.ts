@@ -1,11 +1,12 @@
-// Reads the texts of some rows of a workbook again, for rows that could be read but are refused later.
+// Reads the texts of some rows of a workbook again, for rows that are refused.
 import {inWorker} from '../../platform/sheets/worker.ts'
+import type {PlainTable} from '../../platform/table/read-table.ts'
+import type {ReadingOptions} from './read-officials.ts'
 
-export type CellsTask = {bytes: Uint8Array; rows: readonly number[]}
-export type CellsOfRows = Map<number, string[]>
+export type CellsTask = ReadingOptions & {bytes: Uint8Array; rows: readonly number[]}
 
 const worker = new URL('./cells-of-rows.worker.ts', import.meta.url)
 
-/** The cells of these rows by row number, with the headings. @throws Refusal like the first reading */
-export const cellsOfRows = (bytes: Uint8Array, rows: readonly number[]): Promise<CellsOfRows> =>
-  inWorker<CellsTask, never, CellsOfRows>(worker, {bytes, rows})
+/** @throws Refusal like the first reading */
+export const cellsOfRows = (task: CellsTask): Promise<PlainTable> =>
+  inWorker<CellsTask, never, PlainTable>(worker, task)

@@ -1,15 +1,16 @@
 // Reads the five cells of a position, which depend on one another. Civil servants must have all of them; others have
 // no type or level.
-import {textOf} from '../../platform/sheets/cell.ts'
-import {cleanText} from '../../platform/thai/clean-text.ts'
+
+import type {CellProblem} from '../../platform/table/reading.ts'
+import {isNothing} from '../../platform/table/texts.ts'
+import {plainNumber} from '../../platform/thai/digits.ts'
 import {civilServant, type PersonnelType} from '../official/official.ts'
 import {type PositionLevel, type PositionType, typeOfLevel} from '../position/position-level.ts'
-import type {CellReaders} from './cell-readers.ts'
-import {type ColumnField, headingOf} from './columns.ts'
-import {bad, isNothing, message, readOptionalText} from './read-cell.ts'
+import {headingOf} from './columns.ts'
+import {bad, message, readOptionalText} from './read-cell.ts'
 import {missing} from './read-person.ts'
-import {unfilledLevel, unfilledType} from './read-position.ts'
-import type {CellProblem, RowRead} from './reading.ts'
+import {readLevelCell, readPersonnelTypeCell, readTypeCell, unfilledLevel, unfilledType} from './read-position.ts'
+import type {RowRead} from './reading.ts'
 import type {FieldCells} from './row-cells.ts'
 
 const civilFields = ['positionNumber', 'positionTitle', 'positionType', 'positionLevel'] as const
@@ -31,45 +32,39 @@ export type CivilPosition = {
   typeFromLevel: boolean
 }
 
-export type PositionContext = {
-  /** The columns that the file has. */
-  places: Pick<ReadonlyMap<ColumnField, number>, 'has'>
-  readers: Pick<CellReaders, 'personnelType' | 'text' | 'type' | 'level'>
-}
-
 /** Reads the position. An empty cell is refused only if the file itself says that the person is a civil servant. */
-export function readCivilPosition(row: FieldCells, {places, readers}: PositionContext): CivilPosition {
-  const {cell, take} = row
-  const personnelType = take('personnelType', readers.personnelType(cell('personnelType')))
-  const positionNumber = take('positionNumber', readOptionalText(cell('positionNumber')))
-  const positionTitle = take('positionTitle', readers.text(cell('positionTitle')))
+export function readCivilPosition(row: FieldCells): CivilPosition {
+  const {cell, take, has} = row
+  const personnelType = take('personnelType', readPersonnelTypeCell(cell('personnelType')))
+  const positionNumber = take('positionNumber', readOptionalText(plainNumber(cell('positionNumber'))))
+  const positionTitle = take('positionTitle', readOptionalText(cell('positionTitle')))
   const known = {personnelType, positionNumber, positionTitle}
   if (personnelType !== undefined && personnelType !== civilServant) {
     warnIgnored(row, personnelType)
     return {fields: {...known, positionType: null, positionLevel: null}, unfilled: [], typeFromLevel: false}
   }
-  const written = take('positionType', readers.type(cell('positionType')))
-  const level = take('positionLevel', readers.level(written ?? null)(cell('positionLevel')))
+  const written = take('positionType', readTypeCell(cell('positionType')))
+  const level = take('positionLevel', readLevelCell(cell('positionLevel'), written ?? null))
   const positionLevel = level === null ? null : level?.level
-  const coded = level?.type ?? (places.has('positionType') || !positionLevel ? null : typeOfLevel(positionLevel))
+  const coded = level?.type ?? (has('positionType') || !positionLevel ? null : typeOfLevel(positionLevel))
   const fields = {...known, positionType: written === null ? coded : written, positionLevel}
-  const unfilled = personnelType === undefined ? [] : refuseUnfilled(row, fields, places)
-  return {fields, unfilled, typeFromLevel: coded !== null && !places.has('positionType')}
+  const unfilled = personnelType === undefined ? [] : refuseUnfilled(row, fields)
+  return {fields, unfilled, typeFromLevel: coded !== null && !has('positionType')}
 }
 
 function warnIgnored({cell, warn}: FieldCells, type: PersonnelType): void {
   for (const field of ['positionType', 'positionLevel'] as const) {
-    if (isNothing(cleanText(textOf(cell(field))))) continue
+    if (isNothing(cell(field))) continue
     warn(field, message('position.ignored', {column: headingOf(field), type}))
   }
 }
 
 /** Refuses empty cells in columns that the file has. The other fields are checked later against the stored official. */
-function refuseUnfilled({take}: FieldCells, fields: PositionRead, places: PositionContext['places']): CivilField[] {
+function refuseUnfilled({take, has}: FieldCells, fields: PositionRead): CivilField[] {
   const empty = civilFields.filter((field) => fields[field] === null)
-  const isCertain = places.has('personnelType')
+  const isCertain = has('personnelType')
   return empty.filter((field) => {
-    if (!isCertain || !places.has(field)) return true
+    if (!isCertain || !has(field)) return true
     take(field, whyUnfilled(field, fields.positionType ?? null, fields.positionLevel ?? null))
     return false
   })

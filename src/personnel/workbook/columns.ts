@@ -1,5 +1,4 @@
 // The columns of the personnel workbook.
-import {cleanText} from '../../platform/thai/clean-text.ts'
 
 export type Column = {field: ColumnField; heading: string; required: boolean}
 
@@ -30,20 +29,7 @@ export type ColumnField = (typeof table)[number][0]
 /** All columns, in the order of an export. */
 export const columns: readonly Column[] = table.map(([field, heading, required]) => ({field, heading, required}))
 
-const byHeading = new Map(columns.map((column) => [column.heading, column]))
 const byField = new Map(columns.map((column) => [column.field, column]))
 
 /** The correct heading of a column. */
 export const headingOf = (field: ColumnField): string => byField.get(field)!.heading
-
-/**
- * The column for a heading. Spaces, line breaks, stars and (brackets) in it are ignored. Null for any other heading.
- */
-export const columnOf = (heading: string): Column | null =>
-  byHeading.get(
-    cleanText(heading)
-      .replace(/\([^()]*\)|（[^（）]*）/g, '')
-      .replace(/[\s*＊]/g, ''),
-  ) ?? null
-
-export const isHeading = (text: string): boolean => columnOf(text) !== null

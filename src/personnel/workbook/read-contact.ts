@@ -1,9 +1,8 @@
 // Reads the cells with an official's contact details.
-import type {Cell} from '../../platform/sheets/cell.ts'
 import {bad, good, message, type ReadCell, readOptionalText} from './read-cell.ts'
 
 /** An e-mail address as written. It must have a name, an @ and a domain. */
-export function readEmailCell(cell: Cell): ReadCell<string | null> {
+export function readEmailCell(cell: string): ReadCell<string | null> {
   const text = readOptionalText(cell)
   if (!text.ok || text.value === null) return text
   if (/^[^\s@]+@[^\s@]+$/.test(text.value)) return good(text.value)

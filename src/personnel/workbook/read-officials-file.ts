@@ -9,12 +9,12 @@ export type ReadingPiece = {rows: RowRead[]} | {refused: RefusedRow[]}
 
 const worker = new URL('./read-officials.worker.ts', import.meta.url)
 
-/** Reads an `.xlsx` or `.csv`. @throws Refusal too-large or invalid when the file itself cannot be read */
-export async function readOfficialsFile(bytes: Uint8Array, {units, today}: ReadingOptions): Promise<WorkbookReading> {
+/** @throws Refusal too-large or invalid when the file itself cannot be read */
+export async function readOfficialsFile(bytes: Uint8Array, options: ReadingOptions): Promise<WorkbookReading> {
   checkFileSize(bytes)
   const rows: RowRead[] = []
   const refused: RefusedRow[] = []
-  const task: ReadingTask = {bytes, units, today}
+  const task: ReadingTask = {bytes, ...options}
   const frame = await inWorker<ReadingTask, ReadingPiece, ReadingFrame>(worker, task, (piece) => {
     if ('rows' in piece) for (const row of piece.rows) rows.push(row)
     else for (const row of piece.refused) refused.push(row)

@@ -1,28 +1,19 @@
 // Reads the cells with an official's national id, title and names.
-import type {Cell} from '../../platform/sheets/cell.ts'
 import {readNationalId} from '../../platform/thai/national-id.ts'
 import {readPersonName} from '../../platform/thai/person-name.ts'
 import {readTitle, splitTitle} from '../../platform/thai/title.ts'
 import {headingOf} from './columns.ts'
-import {bad, good, message, type ReadCell, readText} from './read-cell.ts'
+import {bad, good, message, type ReadCell} from './read-cell.ts'
 
-export function readIdCell(cell: Cell): ReadCell<string> {
-  const text = readText(cell)
-  if (!text.ok) return text
-  const id = readNationalId(text.value)
-  return id.ok ? good(id.id) : bad(id.problem, idHint(id.problem.key, text.value))
+export function readIdCell(text: string): ReadCell<string> {
+  const id = readNationalId(text)
+  return id.ok ? good(id.id) : bad(id.problem, message('id.compareCard'))
 }
 
-/** A hint for ids that are too short: a spreadsheet drops leading zeros if it takes an id for a number. */
-const idHint = (problem: string, text: string) =>
-  message(problem === 'person.nationalId.length' && /^\d{8,12}$/.test(text) ? 'id.digitsLost' : 'id.compareCard')
-
 /** The title. If it is written together with the first name, the hint says so. */
-export function readTitleCell(cell: Cell, firstName: string): ReadCell<string> {
-  const text = readText(cell)
-  if (!text.ok) return text
-  if (text.value !== '') {
-    const read = readTitle(text.value)
+export function readTitleCell(text: string, firstName: string): ReadCell<string> {
+  if (text !== '') {
+    const read = readTitle(text)
     return read.ok ? good(read.title) : bad(read.problem)
   }
   const split = splitTitle(firstName)
@@ -31,17 +22,12 @@ export function readTitleCell(cell: Cell, firstName: string): ReadCell<string> {
 }
 
 /** The first name, without the title if that is repeated there. */
-export function readFirstNameCell(cell: Cell, title: string | null): ReadCell<string> {
-  const text = readText(cell)
-  if (!text.ok) return text
-  const split = title === null ? null : splitTitle(text.value)
-  return readName('firstName', split && split.title === title ? split.rest : text.value)
+export function readFirstNameCell(text: string, title: string | null): ReadCell<string> {
+  const split = title === null ? null : splitTitle(text)
+  return readName('firstName', split && split.title === title ? split.rest : text)
 }
 
-export function readSurnameCell(cell: Cell): ReadCell<string> {
-  const text = readText(cell)
-  return text.ok ? readName('surname', text.value) : text
-}
+export const readSurnameCell = (text: string): ReadCell<string> => readName('surname', text)
 
 function readName(field: 'firstName' | 'surname', text: string): ReadCell<string> {
   if (text === '') return bad(missing(field), message(`${field}.none`))

@@ -1,5 +1,5 @@
 // Reads the cells with an official's kind of staff, position type and level, pay and status.
-import {type Cell, isDateCell} from '../../platform/sheets/cell.ts'
+import {isNothing} from '../../platform/table/texts.ts'
 import {readBaht} from '../../platform/thai/money.ts'
 import {civilServant, type PersonnelType, personnelTypes, readPersonnelType} from '../official/official.ts'
 import {atWork, type OfficialStatus, officialStatuses, readOfficialStatus} from '../official/official-status.ts'
@@ -12,46 +12,35 @@ import {
   readPositionType,
   typeOfLevel,
 } from '../position/position-level.ts'
-import {bad, good, isNothing, message, type ReadCell, readText} from './read-cell.ts'
+import {bad, good, message, type ReadCell} from './read-cell.ts'
 import {missing} from './read-person.ts'
 
-export function readPersonnelTypeCell(cell: Cell): ReadCell<PersonnelType> {
-  const text = readText(cell)
-  if (!text.ok) return text
-  const type = isNothing(text.value) ? civilServant : readPersonnelType(text.value)
+export function readPersonnelTypeCell(text: string): ReadCell<PersonnelType> {
+  const type = isNothing(text) ? civilServant : readPersonnelType(text)
   if (type) return good(type)
-  return bad(
-    message('personnelType.unknown', {value: text.value}),
-    message('choices', {choices: personnelTypes.join(', ')}),
-  )
+  return bad(message('personnelType.unknown', {value: text}), message('choices', {choices: personnelTypes.join(', ')}))
 }
 
-export function readStatusCell(cell: Cell): ReadCell<OfficialStatus> {
-  const text = readText(cell)
-  if (!text.ok) return text
-  const status = isNothing(text.value) ? atWork : readOfficialStatus(text.value)
+export function readStatusCell(text: string): ReadCell<OfficialStatus> {
+  const status = isNothing(text) ? atWork : readOfficialStatus(text)
   if (status) return good(status)
-  return bad(message('status.unknown', {value: text.value}), message('choices', {choices: officialStatuses.join(', ')}))
+  return bad(message('status.unknown', {value: text}), message('choices', {choices: officialStatuses.join(', ')}))
 }
 
 /** The position type of a civil servant; null if the cell is empty. */
-export function readTypeCell(cell: Cell): ReadCell<PositionType | null> {
-  const text = readText(cell)
-  if (!text.ok) return text
-  if (isNothing(text.value)) return good(null)
-  const read = readPositionType(text.value)
+export function readTypeCell(text: string): ReadCell<PositionType | null> {
+  if (isNothing(text)) return good(null)
+  const read = readPositionType(text)
   return read.ok ? good(read.type) : read
 }
 
 /** The level, null if the cell is empty. A level written as a code also gives the type. */
 export function readLevelCell(
-  cell: Cell,
+  text: string,
   type: PositionType | null,
 ): ReadCell<{level: PositionLevel; type: PositionType | null} | null> {
-  const text = readText(cell)
-  if (!text.ok) return text
-  if (isNothing(text.value)) return good(null)
-  const read = readPositionLevel(text.value, type)
+  if (isNothing(text)) return good(null)
+  const read = readPositionLevel(text, type)
   return read.ok ? good({level: read.level, type: read.type}) : read
 }
 
@@ -70,10 +59,7 @@ export function unfilledLevel(type: PositionType | null) {
 }
 
 /** Pay in satang; null if there is none. */
-export function readSalaryCell(cell: Cell): ReadCell<number | null> {
-  if (isDateCell(cell)) return bad(message('salary.date'), message('salary.write'))
-  const text = readText(cell)
-  if (!text.ok) return text
-  const read = readBaht(text.value)
+export function readSalaryCell(text: string): ReadCell<number | null> {
+  const read = readBaht(text)
   return read.ok ? good(read.satang) : bad(read.problem, message('salary.write'))
 }

@@ -1,57 +1,68 @@
 // Reads one row of the workbook: an official, or everything that is wrong with it.
-import type {Row} from '../../platform/sheets/cell.ts'
+
+import type {CellProblem, Remark} from '../../platform/table/reading.ts'
+import type {TableRow} from '../../platform/table/rows.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import {readPhone} from '../../platform/thai/phone.ts'
 import {salaryCeiling} from '../position/position-level.ts'
-import type {CellReaders} from './cell-readers.ts'
+import {isGroup} from '../unit/unit-kind.ts'
 import {readCivilPosition} from './civil-position.ts'
-import type {ColumnField} from './columns.ts'
-import {message, type ReadCell, readOptionalText, readText} from './read-cell.ts'
+import {type ColumnField, columns} from './columns.ts'
+import {titleAndLevel} from './position-words.ts'
+import {bad, good, message, readOptionalText} from './read-cell.ts'
 import {readEmailCell} from './read-contact.ts'
 import {checkBirth, checkEntry, readDayCell, readOptionalDayCell} from './read-days.ts'
-import {readFirstNameCell, readSurnameCell, readTitleCell} from './read-person.ts'
-import {readSalaryCell} from './read-position.ts'
-import type {CellProblem, OfficialField, OfficialRead, ReadingWarning, RowRead} from './reading.ts'
+import {missing, readFirstNameCell, readIdCell, readSurnameCell, readTitleCell} from './read-person.ts'
+import {readSalaryCell, readStatusCell} from './read-position.ts'
+import type {OfficialField, OfficialRead, RowRead} from './reading.ts'
 import {type FieldCells, type RowCells, rowCells} from './row-cells.ts'
-
-export type RowContext = {
-  places: ReadonlyMap<ColumnField, number>
-  present: readonly OfficialField[]
-  readers: CellReaders
-  today: Day
-  from1904: boolean
-}
+import type {Unit} from './unit-lookup.ts'
 
 /** `read` is null if a cell was refused. */
-export type RowOutcome = {read: RowRead | null; problems: CellProblem[]; warnings: ReadingWarning[]}
+export type RowOutcome = {read: RowRead | null; problems: CellProblem[]; warnings: Remark[]}
 
-/** Reads a row and finds all its bad cells. `id` is read before, because the ids of all rows are compared. */
-export function readRow(row: Row, id: ReadCell<string>, context: RowContext): RowOutcome {
-  const cells = rowCells(row, context.places)
-  const {readers} = context
-  const {cell, take, problems, warnings} = cells
-  const nationalId = take('nationalId', id)
-  const person = readPerson(cells)
-  const days = readDays(cells, context)
-  const position = readCivilPosition(cells, context)
-  const place = readPlace(cells, context)
-  const official = {
-    nationalId,
-    ...person,
-    ...days,
-    ...position.fields,
-    unitId: place?.unitId,
-    salary: take('salary', readSalaryCell(cell('salary'))),
-    positionSince: take('positionSince', readOptionalDayCell(cell('positionSince'), 'positionSince', context.from1904)),
-    education: take('education', readers.text(cell('education'))),
-    phone: take('phone', readOptionalText(cell('phone'))),
-    email: take('email', readEmailCell(cell('email'))),
-    status: take('status', readers.status(cell('status'))),
+const placeOfColumn = ({column}: CellProblem) => columns.findIndex(({heading}) => heading === column)
+
+/** Gives a reader that finds all bad cells of a row. */
+export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) {
+  const groups = new Set(units.filter(isGroup).map(({id}) => id))
+  const presentIn = presentFields()
+  return (row: TableRow<ColumnField>): RowOutcome => {
+    const cells = rowCells(row)
+    const {cell, take, has, problems, warnings} = cells
+    if (row.alone) return {read: null, problems, warnings}
+    const position = readCivilPosition(cells)
+    const unit = cell('unit') ? good(cell('group') || cell('unit')) : bad(missing('unit'), message('unit.write'))
+    const official = {
+      nationalId: take('nationalId', cell('nationalId') ? good(cell('nationalId')) : readIdCell('')),
+      ...readPerson(cells),
+      ...readDays(cells, today),
+      ...position.fields,
+      unitId: take('unit', unit),
+      ...readRest(cells),
+    }
+    problems.sort((one, other) => placeOfColumn(one) - placeOfColumn(other))
+    if (!isWhole(official, problems)) return {read: null, problems, warnings}
+    warnAboveCeiling(official, today, cells)
+    const inTitle = official.positionLevel && titleAndLevel(official.positionTitle ?? '')
+    if (inTitle) cells.warn('positionTitle', message('positionTitle.otherLevel', {level: inTitle.level}))
+    const present = presentIn((field) => has(field) || (field === 'positionType' && position.typeFromLevel))
+    const groupOpen = !has('group') && !groups.has(official.unitId)
+    return {read: {row: row.place, official, present, groupOpen, unfilled: position.unfilled}, problems, warnings}
   }
-  if (!isWhole(official, problems)) return {read: null, problems, warnings}
-  warnAboveCeiling(official, context.today, cells)
-  const present = position.typeFromLevel ? [...context.present, 'positionType' as const] : context.present
-  const groupOpen = place?.groupOpen ?? false
-  return {read: {row: row.row, official, present, groupOpen, unfilled: position.unfilled}, problems, warnings}
+}
+
+/** The fields that a row gives. Thousands of rows share one list. */
+function presentFields(): (has: (field: ColumnField) => boolean) => OfficialField[] {
+  const lists = new Map<number, OfficialField[]>()
+  return (has) => {
+    const set = columns.reduce((bits, {field}) => bits * 2 + Number(has(field)), 0)
+    const list =
+      lists.get(set) ??
+      columns.flatMap(({field}) => (field === 'group' || !has(field) ? [] : field === 'unit' ? 'unitId' : field))
+    lists.set(set, list)
+    return list
+  }
 }
 
 /** Every bad cell has added a problem, so without problems all fields are there. */
@@ -62,41 +73,33 @@ const isWhole = (
 
 /** Reads the title and the names, each of which may depend on the others. */
 export function readPerson({cell, take}: FieldCells) {
-  const written = readText(cell('firstName'))
-  const title = take('title', readTitleCell(cell('title'), written.ok ? written.value : ''))
+  const title = take('title', readTitleCell(cell('title'), cell('firstName')))
   const firstName = take('firstName', readFirstNameCell(cell('firstName'), title ?? null))
   return {title, firstName, surname: take('surname', readSurnameCell(cell('surname')))}
 }
 
 /** Reads the days of birth and entry, which must fit together. */
-export function readDays({cell, take}: FieldCells, {today, from1904}: Pick<RowContext, 'today' | 'from1904'>) {
-  const born = take('birthDate', readDayCell(cell('birthDate'), 'birthDate', from1904))
+export function readDays({cell, take}: FieldCells, today: Day) {
+  const born = take('birthDate', readDayCell(cell('birthDate'), 'birthDate'))
   const birthDate = born === undefined ? undefined : take('birthDate', checkBirth(born, today))
-  const entered = take('enteredOn', readDayCell(cell('enteredOn'), 'enteredOn', from1904))
+  const entered = take('enteredOn', readDayCell(cell('enteredOn'), 'enteredOn'))
   const enteredOn = entered === undefined ? undefined : take('enteredOn', checkEntry(entered, birthDate ?? null, today))
   return {birthDate, enteredOn}
 }
 
-function readPlace({cell, take}: RowCells, {readers, places}: RowContext) {
-  const place = take('unit', readers.unit(cell('unit')))
-  if (place === undefined) return undefined
-  const group = take('group', readers.group(place)(cell('group')))
-  if (group === undefined) return undefined
-  return {unitId: (group ?? place.office).id, groupOpen: group === null && !places.has('group')}
-}
+/** Reads the cells that depend on no other. */
+export const readRest = ({cell, take}: FieldCells) => ({
+  salary: take('salary', readSalaryCell(cell('salary'))),
+  positionSince: take('positionSince', readOptionalDayCell(cell('positionSince'), 'positionSince')),
+  education: take('education', readOptionalText(cell('education'))),
+  phone: take('phone', readOptionalText(readPhone(cell('phone')))),
+  email: take('email', readEmailCell(cell('email'))),
+  status: take('status', readStatusCell(cell('status'))),
+})
 
 function warnAboveCeiling({positionType, positionLevel, salary}: OfficialRead, today: Day, {warn}: RowCells): void {
   if (positionType === null || positionLevel === null || salary === null) return
   const ceiling = salaryCeiling(positionType, positionLevel, today)
   if (ceiling === null || salary <= ceiling) return
   warn('salary', message('salary.aboveCeiling', {salary, ceiling, type: positionType, level: positionLevel}))
-}
-
-/** Whether a row is a total or a note: it has neither an id nor a first name nor a surname. */
-export function isNoOfficial(row: Row, places: ReadonlyMap<ColumnField, number>): boolean {
-  const {cell} = rowCells(row, places)
-  return (['nationalId', 'firstName', 'surname'] as const).every((field) => {
-    const text = readText(cell(field))
-    return text.ok && text.value === ''
-  })
 }

@@ -1,5 +1,5 @@
 // The result of reading a personnel workbook: officials, refused rows, and warnings.
-import type {Message} from '../../platform/refusal.ts'
+import type {CellProblem, Reading, Remark} from '../../platform/table/reading.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {PersonnelType} from '../official/official.ts'
 import type {OfficialStatus} from '../official/official-status.ts'
@@ -33,6 +33,7 @@ export type OfficialRead = {
 export type OfficialField = keyof OfficialRead
 
 export type RowRead = {
+  /** Its place: see `rowAt`. */
   row: number
   official: OfficialRead
   /** The fields for which the file has columns. The others keep what is stored. */
@@ -46,13 +47,8 @@ export type RowRead = {
   unfilled: readonly OfficialField[]
 }
 
-/** A problem with one cell. `column` is the correct heading, `value` the text in the cell. */
-export type CellProblem = {row: number; column: string; value: string; problem: Message; hint: Message | null}
-
-/** `cells` are the texts of the whole row, in the order of the reading's `headings`. */
-export type RefusedRow = {row: number; cells: readonly string[]; problems: readonly CellProblem[]}
-
-export type ReadingWarning = {row?: number; column?: string; problem: Message}
+/** Name and id are as the file has them. */
+export type RefusedRow = {row: number; name: string; nationalId: string; problems: readonly CellProblem[]}
 
 export type WorkbookReading = {
   /** The number of officials in the file, including refused rows. */
@@ -61,6 +57,7 @@ export type WorkbookReading = {
   refused: RefusedRow[]
   /** The problems of all refused rows, and of the headings if they make the file unreadable. */
   problems: CellProblem[]
-  warnings: ReadingWarning[]
-  headings: string[]
+  /** Those of single rows. */
+  warnings: Remark[]
+  table: Reading
 }

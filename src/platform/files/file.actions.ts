@@ -14,6 +14,8 @@ import type {FileTable} from './tables.ts'
 export const chunkSize = 256 * 1024
 
 export type NewFile = {
+  /** Where its record has to know it beforehand. */
+  id?: string
   /** The sender's name for it; its kind is found from the content. */
   name: string
   bytes: Uint8Array
@@ -40,7 +42,7 @@ export type NewFile = {
  */
 export async function storeFile(work: Work, file: NewFile): Promise<string> {
   const {name, mediaType} = await accepted(work, file)
-  const id = newId()
+  const id = file.id ?? newId()
   const {subject, subjectId, unitId = null, sealWith, expiresAt = null} = file
   const pieces = piecesOf(id, file.bytes, sealWith)
   const sha256 = createHash('sha256')

@@ -65,5 +65,6 @@ export const expiredFiles = (db: Reader, now: string, limit: number): Promise<Fi
 
 export async function deleteFiles(db: Writer, ids: string[]): Promise<void> {
   await db.deleteFrom('fileChunk').where('fileId', 'in', ids).execute()
+  await db.deleteFrom('sentTable').where('id', 'in', ids).execute()
   await db.deleteFrom('file').where('id', 'in', ids).execute()
 }

@@ -25,8 +25,8 @@ export type FieldDefinition = {
   name: string
   kind: FieldKind
   label: string
-  /** Values for the label's message. */
-  values?: Readonly<Record<string, string>>
+  /** Values for the messages of label and help. */
+  values?: Readonly<Record<string, string | number>>
   help?: string
   optional?: boolean
   options?: readonly Option[]
@@ -67,7 +67,7 @@ const targetOf = ({name, kind, options}: FieldDefinition) =>
   (kind === 'radios' || kind === 'checkboxes') && options?.length ? `${idOf(name)}-0` : idOf(name)
 
 function helpOf(field: FieldDefinition, t: Translate): string | null {
-  if (field.help) return t(field.help)
+  if (field.help) return t(field.help, field.values)
   return field.kind === 'date' ? t('form.dateHelp') : null
 }
 

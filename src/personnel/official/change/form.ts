@@ -4,21 +4,13 @@ import {z} from 'zod'
 import {optionalChoice, optionalThaiDate, optionalWholeNumber} from '../../../platform/http/fields.ts'
 import {zodProblems} from '../../../platform/http/zod-problems.ts'
 import type {Message, Problem} from '../../../platform/refusal.ts'
+import {cleanCell} from '../../../platform/table/texts.ts'
 import type {Day} from '../../../platform/thai/day.ts'
 import {readCivilPosition} from '../../workbook/civil-position.ts'
 import type {ColumnField} from '../../workbook/columns.ts'
-import {isEmpty, type ReadCell, readOptionalText} from '../../workbook/read-cell.ts'
-import {readEmailCell} from '../../workbook/read-contact.ts'
-import {readOptionalDayCell} from '../../workbook/read-days.ts'
+import type {ReadCell} from '../../workbook/read-cell.ts'
 import {readIdCell} from '../../workbook/read-person.ts'
-import {
-  readLevelCell,
-  readPersonnelTypeCell,
-  readSalaryCell,
-  readStatusCell,
-  readTypeCell,
-} from '../../workbook/read-position.ts'
-import {readDays, readPerson} from '../../workbook/read-row.ts'
+import {readDays, readPerson, readRest} from '../../workbook/read-row.ts'
 import type {OfficialRead} from '../../workbook/reading.ts'
 import type {FieldCells} from '../../workbook/row-cells.ts'
 import {civilServant} from '../official.ts'
@@ -61,33 +53,18 @@ const circumstances = z.object({
   disciplinaryCaseOpenedOn: optionalThaiDate(),
 })
 
-/** A form has all fields that a workbook may have. */
-const everywhere = {has: () => true}
-const readers = {
-  personnelType: readPersonnelTypeCell,
-  text: readOptionalText,
-  type: readTypeCell,
-  level: (type: OfficialRead['positionType']) => (cell: Parameters<typeof readLevelCell>[0]) =>
-    readLevelCell(cell, type),
-}
-
 /** `isNew`: the national id is required. Otherwise an empty field keeps the stored one. */
 export function readOfficialForm(body: Body, today: Day, isNew: boolean): FormReading {
   const cells = formCells(body)
   const {cell, take} = cells
-  const keepsId = !isNew && isEmpty(cell('nationalId'))
+  const keepsId = !isNew && cell('nationalId') === ''
   const values = {
     nationalId: keepsId ? null : take('nationalId', readIdCell(cell('nationalId'))),
     ...readPerson(cells),
-    ...readDays(cells, {today, from1904: false}),
-    ...readCivilPosition(cells, {places: everywhere, readers}).fields,
+    ...readDays(cells, today),
+    ...readCivilPosition(cells).fields,
     unitId: typed(body, 'unitId'),
-    salary: take('salary', readSalaryCell(cell('salary'))),
-    positionSince: take('positionSince', readOptionalDayCell(cell('positionSince'), 'positionSince', false)),
-    education: take('education', readOptionalText(cell('education'))),
-    phone: take('phone', readOptionalText(cell('phone'))),
-    email: take('email', readEmailCell(cell('email'))),
-    status: take('status', readStatusCell(cell('status'))),
+    ...readRest(cells),
   }
   if (values.unitId === '') cells.problems.push({field: 'unitId', message: {key: 'form.choiceRequired'}})
   const rest = readCircumstances(body, values, today)
@@ -106,7 +83,8 @@ function formCells(body: Body): FieldCells & {problems: Problem[]} {
   const problems: Problem[] = []
   return {
     problems,
-    cell: (field) => typed(body, field) || null,
+    has: () => true,
+    cell: (field) => cleanCell(typed(body, field)),
     take<Value>(field: ColumnField, read: ReadCell<Value>) {
       if (read.ok) return read.value
       problems.push({field, message: messageOf(read.problem, read.hint)})

@@ -1,10 +1,13 @@
 // The way on when the key file is lost for good: the register stays, and a workbook gives the national ids back.
+
 import {canSome} from '../../../platform/access/ability.ts'
 import {adoptKeys} from '../../../platform/installation.store.ts'
 import {forbidden} from '../../../platform/refusal.ts'
 import type {Parts} from '../../../platform/slice.ts'
+import {answersOf} from '../../../platform/table/answer/answer.ts'
 import {type Caller, inWork} from '../../../platform/work.ts'
 import {importDirectory} from '../../import/import-directory.ts'
+import {officeOfSender} from '../../workbook/office.ts'
 import {readOfficialsFile} from '../../workbook/read-officials-file.ts'
 import {nationalIdIndex, readableNationalId, sealNationalId} from '../official-row.ts'
 import {expireImports, identities, storeNationalId} from './lost-keys.store.ts'
@@ -25,7 +28,8 @@ export async function adoptNewKeys(
   const {db, keys, clock} = parts
   if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
   const {units} = await importDirectory(db, caller.ability)
-  const {rows} = workbook ? await readOfficialsFile(workbook, {units, today: clock.today()}) : {rows: []}
+  const answers = await answersOf(db, await officeOfSender(db, caller.actor))
+  const {rows} = workbook ? await readOfficialsFile(workbook, {units, answers, today: clock.today()}) : {rows: []}
   const known = Map.groupBy(rows, ({official}) => whoIs(official))
   return inWork(parts, caller, async (work) => {
     await adoptKeys(work.db, keys)

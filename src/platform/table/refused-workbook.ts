@@ -1,16 +1,18 @@
 // Writes the refused rows to a workbook, to be corrected and sent again: the cells as they were, with the reasons
 // beside them.
-import {type Lang, langs, type Translate, translator} from '../../platform/messages/index.ts'
-import {writeWorkbook} from '../../platform/sheets/write-workbook.ts'
-import type {WrittenCell} from '../../platform/sheets/written-cell.ts'
-import {columnOf} from './columns.ts'
-import type {CellProblem, RefusedRow, WorkbookReading} from './reading.ts'
+import {type Lang, langs, type Translate, translator} from '../messages/index.ts'
+import {writeWorkbook} from '../sheets/write-workbook.ts'
+import type {WrittenCell} from '../sheets/written-cell.ts'
+import type {PlainTable} from './read-table.ts'
+import {type CellProblem, rowsNamed} from './reading.ts'
+
+type Reason = Pick<CellProblem, 'column' | 'problem' | 'hint'>
+
+/** `row` is a place. */
+export type RefusedRow = {row: number; problems: readonly Reason[]}
 
 const reasonWidth = 48
 const cellWidth = 18
-
-/** Finds the correct heading for a heading of the file. */
-type ColumnNamed = (heading: string) => string | undefined
 
 /** A column to write: one from the file, or the reasons for one of them. */
 type Written = {heading: string; width: number; cell(row: RefusedRow): WrittenCell}
@@ -19,26 +21,22 @@ type Written = {heading: string; width: number; cell(row: RefusedRow): WrittenCe
  * The bytes of an `.xlsx`. Every cell is text, so that formulas and scripts in it are never run. The headings are
  * those of the file, so that it can be sent again after correction; the columns with reasons are ignored then.
  */
-export function refusedWorkbook(
-  reading: Pick<WorkbookReading, 'headings' | 'refused'>,
-  lang: Lang,
-  named: ColumnNamed = (heading) => columnOf(heading)?.heading,
-): Promise<Uint8Array> {
+export function refusedWorkbook(table: PlainTable, refused: readonly RefusedRow[], lang: Lang): Promise<Uint8Array> {
   const say = translator(lang)
-  const columns = writtenColumns(reading, named, say)
+  const columns = writtenColumns(table, refused, say)
   return writeWorkbook({
     sheet: say('workbook.refused.sheet'),
     headings: columns.map(({heading}) => heading),
     widths: columns.map(({width}) => width),
     wrap: true,
-    rows: reading.refused.values().map((row) => columns.map(({cell}) => cell(row))),
+    rows: refused.values().map((row) => columns.map(({cell}) => cell(row))),
   })
 }
 
 /** The columns of the file and the former row number. Each column with problems is followed by one with the reasons. */
 function writtenColumns(
-  {headings, refused}: Pick<WorkbookReading, 'headings' | 'refused'>,
-  named: ColumnNamed,
+  {headings, columns, cells, sheets}: PlainTable,
+  refused: readonly RefusedRow[],
   say: Translate,
 ): Written[] {
   const withReasons = new Set(refused.flatMap(({problems}) => problems.map(({column}) => column)))
@@ -49,15 +47,19 @@ function writtenColumns(
   })
   const written = headings.flatMap((heading, at): Written[] => {
     if (isOurs(heading)) return []
-    const cell: Written = {heading, width: cellWidth, cell: ({cells}) => cells[at] ?? null}
-    const column = named(heading)
+    const cell: Written = {heading, width: cellWidth, cell: ({row}) => cells.get(row)?.[at] ?? null}
+    const column = columns[at]
     return column && withReasons.delete(column) ? [cell, reasons(column)] : [cell]
   })
-  const number: Written = {heading: say('workbook.refused.row'), width: cellWidth, cell: ({row}) => row}
+  const number: Written = {
+    heading: say('workbook.refused.row'),
+    width: cellWidth,
+    cell: ({row}) => (sheets.length > 1 ? rowsNamed([row], sheets) : row),
+  }
   return [...written, ...[...withReasons].map(reasons), number]
 }
 
-const reasonsAt = (problems: readonly CellProblem[], column: string, say: Translate): WrittenCell =>
+const reasonsAt = (problems: readonly Reason[], column: string, say: Translate): WrittenCell =>
   problems
     .filter((problem) => problem.column === column)
     .map(({problem, hint}) => [problem, hint].flatMap((each) => (each ? [say(each.key, each.values)] : [])).join('\n'))

@@ -1,0 +1,34 @@
+// Takes apart a title, names and a national id that stand in one cell.
+import {cleanText} from '../../platform/thai/clean-text.ts'
+import {splitTitle} from '../../platform/thai/title.ts'
+
+const id = /\(?([\d๐-๙](?:[ \-‐-―−]?[\d๐-๙]){11,12})\)?/
+
+export function nameAndId(text: string): {name: string; nationalId?: string} {
+  const clean = cleanText(text)
+  const nationalId = id.exec(clean)?.[1]
+  return nationalId
+    ? {name: cleanText(clean.replace(id, '').replace(/^[ /,]+|[ /,]+$/g, '')), nationalId}
+    : {name: clean}
+}
+
+/** Titles of a profession, which the register does not keep. They are set apart so that the refusal names them. */
+const otherTitle = /^(นายแพทย์|นายสัตวแพทย์|แพทย์หญิง|(?:[ก-ฮ]{1,4}\. ?)+) ?(?=[ก-ไ])/
+
+/** `own` is the title in a cell of its own: a name that only begins like another one stays whole. */
+export function titleAndName(name: string, own: string | undefined): {title?: string; rest: string} {
+  const [taken = '', other] = otherTitle.exec(name) ?? []
+  const split = other?.startsWith('นาย') ? null : splitTitle(name)
+  if (own) return {rest: split && name.endsWith(` ${split.rest}`) ? split.title + split.rest : name}
+  return split ?? (other ? {title: other.trim(), rest: name.slice(taken.length)} : {rest: name})
+}
+
+/** The first word is the first name: a surname may have several, such as `ณ อยุธยา`. */
+export function nameParts(text: string, title: string | undefined) {
+  const {name, ...id} = nameAndId(text)
+  const {rest, ...titled} = titleAndName(name, title)
+  const [firstName = '', ...surname] = rest.split(' ')
+  return {...id, ...titled, firstName, ...(surname.length > 0 && {surname: surname.join(' ')})}
+}
+
+export const isWholeName = (text: string): boolean => splitTitle(text)?.rest.includes(' ') ?? false

@@ -1,0 +1,74 @@
+// Kinds of staff, types and levels of posts, and statuses as the words of a table.
+import type {Unknown, Words} from '../../platform/table/form.ts'
+import {wordKey} from '../../platform/table/texts.ts'
+import {unbroken} from '../../platform/table/values.ts'
+import {nearestFirst} from '../../platform/table/words.ts'
+import {cleanText} from '../../platform/thai/clean-text.ts'
+import {levelName, personnelTypes, readPersonnelType} from '../official/official.ts'
+import {officialStatuses} from '../official/official-status.ts'
+import {levelsOf, type PositionType, positionTypes, readPositionLevel} from '../position/position-level.ts'
+import {message, type ReadCell} from './read-cell.ts'
+import {readPersonnelTypeCell, readStatusCell, readTypeCell} from './read-position.ts'
+
+const choicesOf = (words: readonly string[]) => words.map((word) => ({value: word, label: word}))
+
+function oneOf(name: string, words: readonly string[], read: (text: string) => ReadCell<string | null>): Words {
+  const all = choicesOf(words)
+  return {
+    name,
+    all,
+    read(text) {
+      const word = read(text)
+      return word.ok ? (word.value ?? '') : {...word, choices: () => nearestFirst(text, all)}
+    },
+    inLine: (line) => [line.replace(/^[\d๐-๙.) ]*(?:ตำแหน่ง)?| ?\(.*\)$/g, '')].filter((text) => text && read(text).ok),
+  }
+}
+
+export const statusWords = oneOf('status', officialStatuses, readStatusCell)
+export const typeWords = oneOf('positionType', positionTypes, readTypeCell)
+
+const kinds = oneOf('personnelType', personnelTypes, readPersonnelTypeCell)
+const notKept = /^\d*(?:พนักงานกระทรวงสาธารณสุข|พกส|ลูกจ้างชั่วคราว|(?:พนักงาน|ลูก)?จ้างเหมา)/
+
+export const kindWords: Words = {
+  ...kinds,
+  read: (value, within): string | Unknown =>
+    notKept.test(wordKey(value))
+      ? {problem: message('personnelType.notKept', {value}), hint: message('personnelType.nothingToDo'), alone: true}
+      : kinds.read(value, within),
+  inLine: (line) => (notKept.test(wordKey(line)) ? [line] : (kinds.inLine?.(line) ?? [])),
+}
+
+const levels = positionTypes.flatMap((type) =>
+  levelsOf[type].map((level) => ({type, value: type + level, label: levelName(type, level) ?? level})),
+)
+
+/** Its values are texts for `readPositionLevel`, which also finds a level that does not belong to the row's type. */
+export const levelWords: Words = {
+  name: 'level',
+  all: levels.map(({value, label}) => ({value, label})),
+  read(text, within) {
+    const type = (within || null) as PositionType | null
+    const read = readPositionLevel(text, type)
+    if (read.ok || readPositionLevel(text, null).ok) return text
+    const own = levels.filter((level) => type === null || level.type === type)
+    return {...read, choices: () => nearestFirst(text, own), ...(type && {scope: type})}
+  },
+}
+
+const written = [...levelsOf.วิชาการ, ...levelsOf.ทั่วไป].join('|')
+const levelAtEnd = new RegExp(
+  `^(.{4,}?)(?<!ห้อง|ศูนย์|ฝ่าย|หน่วย|ผู้)(?: ?\\(?(?:ระดับ ?)?(${written})|(?: \\(?|\\()((?:[ปช][กงพช]|อว)\\.?|[KO]\\d|(?:ประเภท)?(?:อำนวยการ|บริหาร) ?(?:ระดับ)?(?:ต้น|สูง)))\\)?$`,
+)
+
+/** `เจ้าพนักงานธุรการชำนาญงาน` as orders write it, taken apart; null where no level ends the title. */
+export function titleAndLevel(text: string): {title: string; level: string} | null {
+  if (text.length > 300 || !/(?:การ|งาน|พิเศษ|ชาญ|วุฒิ|อาวุโส|ต้น|สูง|[ (]\S{2,3}|\))\s*$/.test(text)) return null
+  const [, title, word, short] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
+  return title ? {title, level: word ?? short ?? ''} : null
+}
+
+/** Only civil servants have levels. A kind that is not known yet may turn out to be theirs. */
+export const mayHaveLevel = (kind: string | undefined): boolean =>
+  (readPersonnelType(kind ?? '') ?? 'ข้าราชการ') === 'ข้าราชการ'

@@ -1,0 +1,74 @@
+// Tells the records of a table from the other lines in it.
+import {type Cell, isBadCell, type Row} from '../sheets/cell.ts'
+import {arabicDigits} from '../thai/digits.ts'
+import {cleanCell, hasLongNumber, isEmpty, isNothing} from './texts.ts'
+
+/** `between`: a few words alone in their row, which may hold for the rows beneath. */
+export type LineKind = 'record' | 'blank' | 'numbering' | 'total' | 'note' | 'vacant' | 'between'
+
+/** Columns by their places in the sheet. */
+export type Layout = {
+  head: Row | undefined
+  keys: readonly number[]
+  needed: readonly number[]
+  /** Keys in which a record has digits. */
+  numbers: readonly number[]
+  people: boolean
+  /** Whether a text alone in its row is plainly no record: it is merged across the table, or names an office. */
+  standsApart(row: Row, text: string): boolean
+}
+
+export const filledCells = ({cells}: Row): Cell[] => cells.filter((cell) => !isEmpty(cell))
+
+/** `(1) (2) (3)` beneath the headings. A spreadsheet makes -1 of `(1)`. */
+export function isNumbering(row: Row, head: Row | undefined): boolean {
+  const cells = filledCells(row)
+  const isPlace = (cell: Cell, at: number) =>
+    /^[([-]? ?(\d+) ?[)\].]?(?: ?=.*)?$/.exec(arabicDigits(cleanCell(cell)))?.[1] === String(at + 1)
+  if (cells.length < 2 || !cells.every(isPlace)) return false
+  // the scores 1 to 5 under one group stand beneath a single heading
+  return !head || row.cells.filter((cell, at) => !isEmpty(cell) && !isEmpty(head.cells[at])).length > 1
+}
+
+const total =
+  /^(?:(?:ยอด|น้ำหนัก|จำนวน|ผล)?รวม(?:ทั้งสิ้น|ทั้งหมด|ยอด|จำนวน|เป็นเงิน|เงิน|น้ำหนัก|คะแนน)*|ยอดยก(?:ไป|มา)|(?:grand |sub ?)?total|sum)(?![\p{L}\p{M}])/iu
+const note =
+  /^(?:[*(.…_#]|หมายเหตุ|ลงชื่อ|ผู้(?:จัดทำ|รับรอง|รายงาน|ตรวจ|บันทึก)|(?:ขอ)?รับรอง|ตรวจ(?:แล้ว|ถูก)|(?:ข้อมูล ?)?ณ วันที่|ที่มา|พิมพ์(?:เมื่อ|วันที่)|(?:หน้า|แผ่น|มิติ|ด้าน|วัน)(?:ที่)? ?[\d๐-๙.]|- ?[\d๐-๙]+ ?-$|(?:notes?|source|page|generated)\b)/i
+const vacant = /^[-–( ]*(?:ตำแหน่ง|อัตรา)? ?ว่าง(?:[-–() ]|เดิม|$)/
+const hasLetters = (text: string) => /\p{L}/u.test(text)
+const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|อัตรา|ราย(?:การ)?|ตำแหน่ง/g, ''))
+
+/**
+ * `whole` are the row's cells with what merged cells stand for. `atFoot`: a total or a note came since the last record.
+ * In doubt a row is a record, so that it is refused with a reason and not lost.
+ */
+export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, atFoot: boolean): LineKind {
+  const {cells} = row
+  if (layout.people && layout.keys.some((at) => hasLongNumber(cells[at]))) return 'record'
+  const texts = filledCells(row).map(cleanCell)
+  if (texts.every(isNothing)) return 'blank'
+  if (isNumbering(row, layout.head)) return 'numbering'
+  const filled = layout.needed.filter((at) => !isEmpty(whole[at])).length
+  const keys = layout.keys.map((at) => cleanCell(cells[at])).filter((text) => !isNothing(text))
+  const words = texts.filter((text) => !isAmount(text))
+  const [first = ''] = words
+  const isWhole = filled === layout.needed.length
+  if (total.test(first) ? words.length <= 2 || !isWhole : /^รวม/.test(first) && words.length === 1 && !isWhole)
+    return 'total'
+  if (layout.people && (keys.length > 0 ? keys : texts).some((text) => vacant.test(text))) return 'vacant'
+  if (isWhole && texts.length > 2 && keys.length > 0) return 'record'
+  if (keys.length === 0 && !layout.people && filled > layout.needed.length / 2) return 'record'
+  return kindOfSparse(row, {texts, words, hasKey: keys.length > 0, isWhole}, layout, atFoot)
+}
+
+type Sparse = {texts: string[]; words: string[]; hasKey: boolean; isWhole: boolean}
+
+function kindOfSparse(row: Row, {texts, words, hasKey, isWhole}: Sparse, layout: Layout, atFoot: boolean): LineKind {
+  const [first = ''] = words
+  if (texts.length > 3 || row.cells.some(isBadCell)) return hasKey ? 'record' : 'note'
+  if (note.test(first) && !(isWhole && texts.length > 1 && layout.needed.length > 1)) return 'note'
+  const isMisplaced = layout.numbers.some((at) => /\p{L}{4}/u.test(cleanCell(row.cells[at]).replace(/\p{M}/gu, '')))
+  if (words.length === 1 && (!hasKey || isMisplaced || layout.standsApart(row, first))) return 'between'
+  if (words.length === 2 && !isWhole && layout.standsApart(row, words.join(' '))) return 'between'
+  return hasKey && (isWhole || !atFoot) ? 'record' : 'note'
+}

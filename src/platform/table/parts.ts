@@ -1,0 +1,132 @@
+// Chooses the tables of a workbook that are read together, and says what became of each sheet and column.
+import type {Sheet} from '../sheets/cell.ts'
+import {columnName} from '../sheets/written-cell.ts'
+import {type Asking, said, ways} from './asking.ts'
+import {type Found, findTables} from './find-tables.ts'
+import {type Column, type TableForm, wordsOf} from './form.ts'
+import {headingReader, unread} from './headings.ts'
+import {type Matched, type Matching, matchColumns, mayBe} from './match-columns.ts'
+import {type CellProblem, placeOf} from './reading.ts'
+import {inLine, recordsOf} from './records.ts'
+import {cleanCell, shown} from './texts.ts'
+
+export type Part = Found &
+  Matching &
+  ReturnType<typeof recordsOf> & {
+    /** Its sheet among those that are read. */
+    sheetAt: number
+    /** Values that hold for the whole table, by field. */
+    whole: Map<string, string>
+    missing: Column[]
+  }
+
+/** @returns the tables that have all needed columns; if there is none, what the likeliest one lacks */
+export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Asking) {
+  const needed = form.columns.filter((column) => column.needed)
+  const found = findTables(sheets, headingReader(form, asking.answers), Math.min(2, needed.length))
+  const all = found.map((table): Part => {
+    const matching = matchColumns(table, form, asking.answers)
+    const missing = needed.filter(({field}) => !matching.given.has(field))
+    return {...table, ...matching, ...recordsOf(table, matching.matched, form), sheetAt: 0, whole: new Map(), missing}
+  })
+  const fewest = Math.min(...all.map(({missing}) => missing.length))
+  const likely = all.filter(({missing}) => missing.length <= Math.max(fewest, needed.length / 3))
+  const isSeveral = likely.some(({sheet}) => sheet !== likely[0]?.sheet)
+  const wanted = likely.filter((part) => !isSeveral || isWanted(part, asking))
+  for (const part of wanted) part.missing = part.missing.filter((column) => !standsAbove(part, column, asking))
+  const parts = wanted.filter(({missing, doubled}) => missing.length + doubled.length === 0)
+  const read = [...new Set(parts.map(({sheet}) => sheet))]
+  for (const part of parts) part.sheetAt = read.indexOf(part.sheet)
+  for (const part of wanted) for (const each of part.matched) tellColumn(part, each, form, asking)
+  if (parts.length > 0) tellUnread(sheets, all, parts, asking)
+  const isLacking = parts.length === 0 && (wanted.length > 0 || likely.length === 0)
+  return {parts, sheets: read.map(({name}) => name), problems: isLacking ? lacksOf(wanted[0], needed) : []}
+}
+
+function isWanted({sheet: {name}, records}: Part, asking: Asking): boolean {
+  const asked = {id: `sheet:${name}`, asks: said('ask.sheet', {name}), choices: () => ways('read', unread)}
+  return asking.ask(asked, records.length, 'read') === 'read'
+}
+
+/** Whether lines between the rows, the title or somebody's answer give what no column does. */
+function standsAbove(part: Part, column: Column, asking: Asking): boolean {
+  const words = wordsOf(column)
+  if (!column.between || !words) return false
+  const rows = part.records.filter(({carried}) => !(column.field in carried)).length
+  if (rows === 0) return part.records.length > 0 || part.rows.length === 0
+  const named = new Set([...part.titles, part.sheet.name].flatMap((title) => inLine(column, title)))
+  const [word = ''] = named
+  const read = named.size === 1 ? words.read(word, '') : null
+  if (read !== null && typeof read !== 'string' && !read.choices) {
+    // it is known and may not be used: the rows say so
+    for (const record of part.records) record.carried = {[column.field]: word, ...record.carried}
+    return true
+  }
+  const table = shown([part.sheet.name, part.titles.at(-1)].filter(Boolean).join(' · ')) || '1'
+  const asked = {
+    id: `whole:${column.field}:${part.sheet.name}:${part.head[0]?.row ?? 0}`,
+    asks: said('ask.whole', {column: column.heading, table}),
+    column: column.heading,
+    choices: () => words.all,
+  }
+  const value = asking.ask(asked, rows, typeof read === 'string' ? read : null)
+  if (value === null) return rows < part.records.length
+  part.whole.set(column.field, value)
+  if (value === read) asking.remark(said('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+  return true
+}
+
+function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Asking): void {
+  const {id, label, column} = each
+  const name = label || columnName(each.at)
+  const doubts = column ? [] : [...each.doubts, ...part.missing.filter((lacked) => mayBe(each, lacked))]
+  const asked = {
+    id,
+    asks: said('ask.column', {name}),
+    column: name,
+    samples: [...new Set(each.sample.map((cell) => shown(cleanCell(cell), 60)))].slice(0, 3),
+    // a column without a heading is known only by its place in this file
+    ...(label !== '' && {lasting: true as const}),
+    choices: () => [
+      ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),
+      ...ways(unread),
+    ],
+  }
+  asking.ask(asked, part.records.length, column?.field ?? (doubts.length > 0 ? null : unread))
+  const where = {row: placeOf(part.sheetAt, part.head[0]?.row ?? 1), column: name}
+  if (column && each.byValues) asking.remark(said('remark.byValues', {name, column: column.heading}), where)
+  if (column && part.sheet.hiddenColumns?.includes(each.at)) asking.remark(said('remark.hiddenColumn', {name}), where)
+  if (column) return
+  if (asking.answers[id] === unread) asking.remark(said('remark.unreadColumn', {name}), where)
+  else asking.remark({key: `workbook.heading.${label ? 'extra' : 'nameless'}`, values: {name}}, where)
+}
+
+/** A cover is passed over without a word; a sheet that may hold records is not. */
+function tellUnread(sheets: readonly Sheet[], all: readonly Part[], parts: readonly Part[], asking: Asking): void {
+  for (const part of all.filter((each) => !parts.includes(each) && each.rows.length > 0)) {
+    const {sheet, missing, doubled, head} = part
+    const columns = [...missing, ...doubled.flatMap(({doubts}) => doubts)].map(({heading}) => heading).join(', ')
+    const values = {name: sheet.name, row: head[0]?.row ?? 1, columns}
+    asking.remark(said(columns === '' ? 'remark.unreadSheet' : 'remark.lackingTable', values))
+  }
+  const isWide = ({rows}: Sheet) =>
+    rows.filter(({cells}) => cells.filter((cell) => cell !== null).length > 3).length > 1
+  for (const sheet of sheets) {
+    if (sheet.hidden) asking.remark(said('remark.hiddenSheet', {name: sheet.name}))
+    else if (!all.some((part) => part.sheet === sheet) && isWide(sheet))
+      asking.remark(said('remark.otherSheet', {name: sheet.name}))
+  }
+}
+
+function lacksOf(part: Part | undefined, needed: readonly Column[]): CellProblem[] {
+  const problem = ({heading: column}: Column, value: string, why: string, hint: string): CellProblem => ({
+    row: part?.head[0]?.row ?? 1,
+    column,
+    value,
+    problem: {key: `workbook.heading.${why}`, values: {column}},
+    hint: {key: `workbook.heading.${hint}`, values: {column}},
+  })
+  const doubled = (part?.doubled ?? []).map(({doubts, label}) => problem(doubts[0]!, label, 'twice', 'keepOne'))
+  const missing = (part?.missing ?? needed).filter(({heading}) => !doubled.some(({column}) => column === heading))
+  return [...doubled, ...missing.map((column) => problem(column, '', 'missing', 'addColumn'))]
+}

@@ -1,0 +1,128 @@
+// The one way in for all tables: finds them in a workbook, matches their columns, and reads their rows.
+import {type Cell, type Sheet, textOf} from '../sheets/cell.ts'
+import {tooManyRows} from '../sheets/limits.ts'
+import type {Day} from '../thai/day.ts'
+import {type Asking, asking, said} from './asking.ts'
+import {orderProven, proofsOf, settleDays} from './day-forms.ts'
+import {type TableForm, wordsOf} from './form.ts'
+import {cellAt} from './match-columns.ts'
+import {type Part, partsOf} from './parts.ts'
+import {type Answers, placeOf, type Reading, rowsNamed} from './reading.ts'
+import {repeatedRows, rowReader, type TableRow} from './rows.ts'
+
+export type Table<F extends string = string> = {
+  reading: Reading
+  rows: TableRow<F>[]
+  /** Some of its rows as one plain table, which is read the same without the rest of the file. */
+  plain(places: Iterable<number>): PlainTable
+}
+
+/** `columns`: the declared heading for each of the file's, where it has a meaning. `cells` by the places of rows. */
+export type PlainTable = {
+  sheets: string[]
+  headings: string[]
+  columns: (string | null)[]
+  cells: Map<number, string[]>
+}
+
+/** Needs no database and changes nothing. @throws Refusal too-large */
+export function readTable<F extends string>(
+  workbook: readonly Sheet[],
+  declared: TableForm<F>,
+  {answers = {}, today}: {answers?: Answers; today: Day},
+): Table<F> {
+  const form = declared as TableForm
+  const asked = asking(answers)
+  const {parts, sheets, problems} = partsOf(workbook, form, asked)
+  const {mostRows = Number.POSITIVE_INFINITY} = form
+  if (parts.reduce((sum, {records}) => sum + records.length, 0) > mostRows) throw tooManyRows(mostRows)
+  const days = daysOf(parts, today, asked)
+  const byAnswer: number[] = []
+  let rows: TableRow[] = []
+  for (const [at, part] of parts.entries()) {
+    const read = rowReader(part, form.columns, days[at]!, asked)
+    for (const record of part.records) {
+      const row = read(record)
+      if (row) rows.push(row)
+      else byAnswer.push(placeOf(part.sheetAt, record.row.row))
+    }
+  }
+  for (const column of form.columns.filter(({unique}) => unique)) {
+    const others = new Set(repeatedRows(rows, column, sheets, asked))
+    for (const {place} of others) byAnswer.push(place)
+    rows = rows.filter((row) => !others.has(row))
+  }
+  tellRows(parts, byAnswer, sheets, asked)
+  return {
+    reading: {sheets, problems, ...asked.finish()},
+    rows,
+    plain: (places) => ({sheets, ...plainTable(parts, form, rows, new Set(places))}),
+  }
+}
+
+function daysOf(parts: readonly Part[], today: Day, asked: Asking) {
+  const all = parts.map(({matched, records}) =>
+    matched.flatMap(({column, places}) => {
+      if (column?.kind !== 'day') return []
+      const cells = records.map((record) => cellAt(record.cells, places))
+      return [{column, cells, proofs: proofsOf(cells)}]
+    }),
+  )
+  const monthFirstElsewhere = all.flat().some(({proofs}) => orderProven(proofs) === 'monthFirst')
+  return parts.map(({sheet, head}, at) => {
+    const isFirst = parts[at - 1]?.sheet !== sheet
+    const name = parts.length > 1 ? ` (${[sheet.name, isFirst ? '' : head[0]?.row].join(' ').trim() || 1})` : ''
+    return settleDays(all[at]!, {name, from1904: sheet.from1904, today, monthFirstElsewhere}, asked)
+  })
+}
+
+/** One remark for each kind of row that was left out, or read although people do not see it as one. */
+function tellRows(parts: readonly Part[], byAnswer: number[], sheets: readonly string[], asked: Asking): void {
+  const marked = parts.flatMap(({leftOut, records, sheetAt}) =>
+    [
+      ...leftOut,
+      ...(['hidden', 'struck'] as const).flatMap((kind) =>
+        records.filter(({row}) => row[kind]).map(({row}) => ({kind, row: row.row})),
+      ),
+    ].map(({kind, row}) => ({kind: kind as string, place: placeOf(sheetAt, row)})),
+  )
+  if (sheets.length > 1) asked.remark(said('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
+  const all = [...marked, ...byAnswer.map((place) => ({kind: 'answered', place}))]
+  for (const [kind, some] of Map.groupBy(all, (each) => each.kind)) {
+    const places = some.map(({place}) => place)
+    asked.remark(said(`rows.${kind}`, {count: places.length, rows: rowsNamed(places, sheets)}), {row: places[0]!})
+  }
+}
+
+/** Days are written out and words from above filled in, because what settled them is not among these rows. */
+function plainTable(parts: readonly Part[], form: TableForm, rows: readonly TableRow[], wanted: Set<number>) {
+  const byPlace = new Map(rows.filter(({place}) => wanted.has(place)).map((row) => [row.place, row]))
+  const columns = new Map<string, {heading: string; column: string | null}>()
+  const cells = new Map<number, Map<string, Cell>>()
+  for (const {matched, records, sheetAt, head, whole} of parts) {
+    for (const {id, label, column, places} of matched) {
+      const heading = column && (head.length !== 1 || places.length > 1 || label === '') ? column.heading : label
+      columns.set(column?.field ?? id, {heading, column: column?.heading ?? null})
+    }
+    for (const record of records) {
+      const row = byPlace.get(placeOf(sheetAt, record.row.row))
+      if (!row) continue
+      const own = new Map(matched.map(({id, column, places}) => [column?.field ?? id, cellAt(record.cells, places)]))
+      for (const column of form.columns) {
+        const {field, heading, kind, between} = column
+        const date = row.values[field]
+        if (kind === 'day' && date) own.set(field, {date})
+        if (!between || own.get(field) || !(column.needed || field in record.carried)) continue
+        const label = wordsOf(column)?.all.find(({value}) => value === whole.get(field))?.label
+        own.set(field, row.written[field] ?? (typeof label === 'string' ? label : null))
+        if (!columns.has(field)) columns.set(field, {heading, column: heading})
+      }
+      cells.set(row.place, own)
+    }
+  }
+  return {
+    headings: [...columns.values()].map(({heading}) => heading),
+    columns: [...columns.values()].map(({column}) => column),
+    cells: new Map([...cells].map(([place, own]) => [place, [...columns.keys()].map((key) => textOf(own.get(key)))])),
+  }
+}

@@ -1,0 +1,100 @@
+// Walks down a table and gives each record the values that merged cells, ditto marks and lines between stand for.
+import type {Cell, Merge, Row} from '../sheets/cell.ts'
+import {type Found, isSameRow} from './find-tables.ts'
+import {type Column, type TableForm, wordsOf} from './form.ts'
+import {filledCells, kindOfLine, type Layout, type LineKind} from './lines.ts'
+import type {Matched} from './match-columns.ts'
+import {cleanCell} from './texts.ts'
+
+/** Words from the lines above, by field. */
+export type Carried = Readonly<Record<string, string>>
+
+export type TableRecord = {row: Row; cells: readonly Cell[]; carried: Carried}
+
+export type LeftOut = {kind: Exclude<LineKind, 'record' | 'blank'> | 'headings'; row: number}
+
+const ditto = /^\s*(?:-?\s?(?:["“”„〃″]{1,2}|''|’’|,,)\s?-?|-do-|ditto|เช่นเดียวกัน|ตามข้างต้น|เหมือนข้างบน)\s*$/i
+
+export const isDitto = (cell: Cell): boolean => typeof cell === 'string' && cell.length < 15 && ditto.test(cell)
+
+export function recordsOf(found: Found, matched: readonly Matched[], form: TableForm) {
+  const layout = layoutOf(found, matched, form)
+  const merged = mergedDown(found)
+  const records: TableRecord[] = []
+  const leftOut: LeftOut[] = []
+  let carried: Carried = {}
+  let lines: string[] = []
+  let atFoot = false
+  let above: readonly Cell[] = []
+  for (const row of found.rows) {
+    const whole = merged(row)
+    const kind: LineKind | 'headings' = found.head.some((each) => isSameRow(each, row))
+      ? 'headings'
+      : kindOfLine(row, whole, layout, atFoot)
+    if (kind === 'record' || kind === 'vacant') above = withoutDitto(whole, above)
+    if (kind === 'record') {
+      if (lines.length > 0) carried = carry(carried, lines.splice(0), form.columns)
+      records.push({row, cells: above, carried})
+    } else if (kind !== 'blank') leftOut.push({kind, row: row.row})
+    if (kind === 'between') lines.push(filledCells(row).map(cleanCell).join(' '))
+    // a printed page repeats the title too
+    if (kind === 'headings') lines = lines.filter((line) => !found.titles.includes(line.replace(/ ?\(ต่อ\)$/, '')))
+    atFoot = kind !== 'record' && (atFoot || kind === 'total' || kind === 'note')
+  }
+  return {records, leftOut}
+}
+
+const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
+  cells.some(isDitto) ? cells.map((cell, at) => (isDitto(cell) ? (above[at] ?? cell) : cell)) : cells
+
+function layoutOf({head, sheet, titles}: Found, matched: readonly Matched[], {columns, people}: TableForm): Layout {
+  const placesOf = (wanted: (column: Column) => unknown) =>
+    matched.flatMap(({column, places}) => (column && wanted(column) ? places : []))
+  const across = new Set(sheet.merges?.filter(({left, right}) => right - left > 1).map(({top}) => top))
+  const isWide = matched.length > 2
+  return {
+    head: head[0],
+    keys: placesOf(({key}) => key),
+    needed: placesOf(({needed, gives, key}) => needed || (gives && key)),
+    numbers: placesOf(({kind, key}) => key && (kind === 'nationalId' || kind === 'code')),
+    people: people ?? false,
+    standsApart: ({row}, text) =>
+      across.has(row) || titles.includes(text) || (isWide && columns.some((each) => inLine(each, text).length > 0)),
+  }
+}
+
+export const inLine = (column: Column, text: string): readonly string[] =>
+  (column.between ? wordsOf(column)?.inLine?.(text) : null) ?? []
+
+/**
+ * What holds after some lines. A line that names nothing known may name an office that is not known yet: it is taken as
+ * one, and so asked about, or the people beneath it would silently join the office above.
+ */
+function carry(before: Carried, lines: readonly string[], columns: readonly Column[]): Carried {
+  const now: Record<string, string> = {}
+  const unknown = lines.filter((line) => {
+    const named = columns.filter((column) => inLine(column, line).length === 1)
+    for (const column of named) now[column.field] = inLine(column, line)[0] ?? ''
+    return named.length === 0
+  })
+  const main = columns.find(({between, needed}) => between && needed)
+  if (main && unknown.length > 0) now[main.field] ??= unknown.at(-1) ?? ''
+  const stays = ([field]: [string, string]) => !((columns.find((each) => each.field === field)?.within ?? '') in now)
+  return {...Object.fromEntries(Object.entries(before).filter(stays)), ...now}
+}
+
+/** Gives rows, asked for from top to bottom, the values of the merged cells that reach down into them. */
+function mergedDown({sheet}: Found): (row: Row) => readonly Cell[] {
+  const beginning = Map.groupBy(sheet.merges?.filter(({top, bottom}) => bottom > top) ?? [], ({top}) => top)
+  const reaching = new Map<number, Merge & {value: Cell}>()
+  return ({row, cells}) => {
+    const whole = reaching.size > 0 ? [...cells] : null
+    for (const [at, {bottom, value}] of reaching) {
+      if (bottom < row) reaching.delete(at)
+      else if (whole) whole[at] = value
+    }
+    for (const merge of beginning.get(row) ?? [])
+      if (merge.left < cells.length) reaching.set(merge.left, {...merge, value: cells[merge.left] ?? null})
+    return whole ?? cells
+  }
+}

@@ -1,0 +1,31 @@
+// What a slice does with the tables that it takes.
+import type {Message} from '../../refusal.ts'
+import type {Work} from '../../work.ts'
+import type {Office} from '../answer/answer.ts'
+import type {TableForm} from '../form.ts'
+import type {Table} from '../read-table.ts'
+
+/** `id` serves as that of the preview too. `again`: it was taken before, and is to be replaced. */
+export type Taken = {id: string; name: string; again: boolean}
+
+export type Led = {location: string; said?: Message}
+
+export type Intake<F extends string = string> = {
+  office: Office
+  /** The page on which such files are sent; `label` is a message key. */
+  from: {label: string; href: string}
+  /** The record whose readers may read the file; by default only its sender may. */
+  keptWith?(id: string): {subject: string; subjectId: string; unitId: string | null}
+} & (
+  | {
+      form: TableForm<F>
+      /** It has no preview, so it is taken only when its sender has seen whatever is unusual about it. */
+      atOnce?: true
+      /** @throws Refusal conflict when it is too late to read it again */
+      take(work: Work, taken: Taken, table: Table<F>): Promise<Led>
+    }
+  | {
+      /** Plans a job that reads it, and that calls `keepReading`. */
+      later(work: Work, taken: Taken): Promise<Led>
+    }
+)

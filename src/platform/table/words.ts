@@ -1,0 +1,36 @@
+// Columns that hold one of a fixed list of words.
+import {said} from './asking.ts'
+import type {Words, Wrong} from './form.ts'
+import {nearestNames} from './nearest-names.ts'
+import type {Choice} from './reading.ts'
+import {wordKey} from './texts.ts'
+
+export type Word = {value: string; label: string; also?: readonly string[]}
+
+/** The choices whose labels are like the text, then the others. */
+export function nearestFirst(text: string, words: readonly Word[]): Choice[] {
+  const near = nearestNames(
+    wordKey(text),
+    words.map(({label}) => label),
+  )
+  const rank = ({label}: Word) => (near.includes(label) ? near.indexOf(label) : near.length)
+  return words.toSorted((one, other) => rank(one) - rank(other)).map(({value, label}) => ({value, label}))
+}
+
+/** Words known by value, label and other names. Any other is asked about, and refused as `wrong` until then. */
+export function listedWords(name: string, words: readonly Word[], wrong?: (text: string) => Wrong): Words {
+  const known = new Map(
+    words.flatMap(({value, label, also = []}) => [value, label, ...also].map((each) => [wordKey(each) || each, value])),
+  )
+  const hint = {key: 'workbook.choices', values: {choices: words.map(({label}) => label).join(', ')}}
+  return {
+    name,
+    all: words.map(({value, label}) => ({value, label})),
+    read: (text) =>
+      known.get(wordKey(text) || text) ?? {
+        ...(wrong?.(text) ?? {problem: said('problem.unknownWord', {value: text}), hint}),
+        choices: () => nearestFirst(text, words),
+      },
+    inLine: (text) => (known.has(wordKey(text)) ? [text] : []),
+  }
+}

@@ -1,0 +1,24 @@
+// What somebody chooses about a table is kept at once, so that closing the page loses nothing.
+let sending = Promise.resolve()
+let unsaved = false
+
+document.addEventListener('change', ({target}) => {
+  const form = target.closest('form[data-answers]')
+  if (!form || !target.name) return
+  form.querySelector('[data-unsent]').hidden = false
+  unsaved = true
+  const mine = sending.then(async () => {
+    const body = new URLSearchParams(new FormData(form))
+    const answer = await fetch(`${form.action}/draft`, {method: 'POST', body, keepalive: true}).catch(() => null)
+    if (sending === mine) unsaved = answer?.status !== 204
+  })
+  sending = mine
+})
+
+document.addEventListener('submit', () => {
+  unsaved = false
+})
+
+addEventListener('beforeunload', (event) => {
+  if (unsaved) event.preventDefault()
+})
