@@ -2,12 +2,12 @@ import {spawn} from 'node:child_process'
 import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
-import {planImport, startImport} from '../../src/personnel/import/import.actions.ts'
+import {planImport} from '../../src/personnel/import/import.actions.ts'
 import {openDatabase} from '../../src/platform/db/dialect.ts'
 import {runJobs} from '../../src/platform/jobs/index.ts'
 import type {Parts} from '../../src/platform/slice.ts'
 import {inWork} from '../../src/platform/work.ts'
-import {partsOn} from '../support/app.ts'
+import {partsOn, serve} from '../support/app.ts'
 import {freshAddress} from '../support/database.ts'
 import {person as account} from '../support/people.ts'
 import {fileOf, office, person} from '../support/personnel-file.ts'
@@ -22,12 +22,11 @@ async function sent(t: ExecutionContext) {
   t.teardown(() => db.destroy())
   const parts = partsOn(db)
   const {id} = await province(parts)
-  const {caller} = await account(parts, {roles: ['hr-officer'], unitId: id(office)})
+  const {caller, cookie} = await account(parts, {roles: ['hr-officer'], unitId: id(office)})
   const bytes = await fileOf(Array.from({length: many}, (_, at) => person(at)))
-  const page = await inWork(parts, caller, (work) =>
-    startImport(work, parts.keys, {name: 'บุคลากร.xlsx', bytes, kind: 'xlsx'}),
-  )
-  return {address, parts, caller, importId: page.split('/').at(-1) ?? ''}
+  const client = (await serve(t, parts)).as(cookie)
+  const {location} = await client.upload('/personnel/imports', {}, {field: 'file', name: 'บุคลากร.xlsx', bytes})
+  return {address, parts, caller, importId: location?.split('/').at(-1) ?? ''}
 }
 
 /** Another process takes the job and is killed in the middle of it. */

@@ -33,6 +33,7 @@ export type May = 'public' | 'everybody' | Who[]
 export const who = (may: May, asks: Who): boolean => may === 'everybody' || (Array.isArray(may) && may.includes(asks))
 
 const administers: May = ['admin']
+const bringsTables: May = ['admin', 'hr-head', 'hr-officer', 'agency-clerk']
 const seesAuditors: May = ['governor', 'chief-auditor', 'auditor', 'auditor-2']
 const audits: May = ['chief-auditor', 'auditor', 'auditor-2']
 const headsAudit: May = ['chief-auditor']
@@ -510,6 +511,13 @@ export const addresses: Record<string, May> = {
   'GET /jobs': 'everybody',
   'GET /jobs/:id': 'everybody',
   'GET /files/:id': 'everybody',
+  'GET /tables': 'everybody',
+  'GET /tables/:id': 'everybody',
+  'POST /tables/:id': 'everybody',
+  'POST /tables/:id/draft': 'everybody',
+  'GET /settings/words': bringsTables,
+  'GET /settings/words/:id': bringsTables,
+  'POST /settings/words/:id': bringsTables,
   'GET /settings/holidays': 'everybody',
   'GET /settings/holidays/new': keepsHolidays,
   'POST /settings/holidays': keepsHolidays,

@@ -64,7 +64,6 @@ const levelAtEnd = new RegExp(
 
 /** `เจ้าพนักงานธุรการชำนาญงาน` as orders write it, taken apart; null where no level ends the title. */
 export function titleAndLevel(text: string): {title: string; level: string} | null {
-  if (text.length > 300 || !/(?:การ|งาน|พิเศษ|ชาญ|วุฒิ|อาวุโส|ต้น|สูง|[ (]\S{2,3}|\))\s*$/.test(text)) return null
   const [, title, word, short] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
   return title ? {title, level: word ?? short ?? ''} : null
 }

@@ -1,8 +1,8 @@
 // Finds the tables of a workbook by their headings, wherever these stand.
-import {isDateCell, type Row, type Sheet} from '../sheets/cell.ts'
+import {type Cell, isDateCell, type Row, type Sheet} from '../sheets/cell.ts'
 import type {Heading, HeadingReader} from './headings.ts'
-import {filledCells, isNumbering} from './lines.ts'
-import {cleanCell, hasLongNumber} from './texts.ts'
+import {filledCells, isNumbering, lineOf} from './lines.ts'
+import {hasLongNumber} from './texts.ts'
 
 /** The rows of one sheet under the same headings. */
 export type Found = {
@@ -83,17 +83,16 @@ function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader)
 export const isSameRow = (one: Row, other: Row): boolean =>
   one.cells.length === other.cells.length && one.cells.every((cell, at) => cell === other.cells[at])
 
-/** Where other headings follow on the same sheet. Two cells of a row tell whether it is worth a closer look. */
+/** Where other headings follow on the same sheet. */
 function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted: number): Head | null {
   const {rows} = sheet
   const own = rows.slice(from, to)
-  const probed = reader.read(own, sheet.merges ?? []).filter(({meanings}) => meanings.length > 0)
-  const places = probed.slice(0, 2).map(({at}) => at)
-  const isHeading = (cell: unknown) => typeof cell === 'string' && !/\d{4}/.test(cell) && reader.knows(cell)
+  const isValue = (cell: Cell) =>
+    typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || Number(cell) > 100
   for (let at = to; at < rows.length; at += 1) {
     const row = rows[at]!
-    if (!places.some((place) => isHeading(row.cells[place])) || own.some((each) => isSameRow(each, row))) continue
-    if (row.cells.filter(isHeading).length < 2) continue
+    if (row.cells.length < 2 || row.cells.some(isValue) || own.some((each) => isSameRow(each, row))) continue
+    if (row.cells.filter((cell) => typeof cell === 'string' && reader.knows(cell)).length < 2) continue
     const head = headAt(sheet, at, reader)
     if (head.score >= wanted) return head
   }
@@ -103,7 +102,7 @@ function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted:
 function tableOf(sheet: Sheet, begins: number, {from, to, score}: Head, end: number, reader: HeadingReader): Found {
   const [head, rows] = [sheet.rows.slice(from, to), sheet.rows.slice(to, end)]
   const width = rows.reduce((widest, {cells}) => Math.max(widest, cells.length), 0)
-  const titles = sheet.rows.slice(begins, from).map((row) => filledCells(row).map(cleanCell).join(' '))
+  const titles = sheet.rows.slice(begins, from).map(lineOf)
   return {sheet, titles, head, headings: reader.read(head, sheet.merges ?? [], width), rows, score}
 }
 

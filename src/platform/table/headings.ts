@@ -51,6 +51,7 @@ export function headingReader({name, columns}: TableForm, answers: Answers) {
   )
   const byKey = Map.groupBy(names, (each) => each.name)
   const patterns = names.filter((each) => typeof each.name !== 'string')
+  const known = new Map<string, boolean>()
   const idOf = (key: string) => `column:${name}:${key}`
 
   function meaningsOf(texts: readonly string[], id: string): Meaning[] {
@@ -66,7 +67,10 @@ export function headingReader({name, columns}: TableForm, answers: Answers) {
   }
 
   return {
-    knows: (text: string): boolean => byKey.has(wordKey(text)),
+    knows(text: string): boolean {
+      if (!known.has(text)) known.set(text, text.length < longest && meaningsOf([cleanCell(text)], '').length > 0)
+      return known.get(text) ?? false
+    },
 
     /** `width`: the rows beneath may have columns without a heading. */
     read(rows: readonly Row[], merges: readonly Merge[], width = 0): Heading[] {

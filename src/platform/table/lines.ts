@@ -1,6 +1,8 @@
 // Tells the records of a table from the other lines in it.
+
 import {type Cell, isBadCell, type Row} from '../sheets/cell.ts'
 import {arabicDigits} from '../thai/digits.ts'
+import {splitTitle} from '../thai/title.ts'
 import {cleanCell, hasLongNumber, isEmpty, isNothing} from './texts.ts'
 
 /** `between`: a few words alone in their row, which may hold for the rows beneath. */
@@ -13,12 +15,18 @@ export type Layout = {
   needed: readonly number[]
   /** Keys in which a record has digits. */
   numbers: readonly number[]
+  /** Columns that describe a record, and in which no line between would begin. */
+  details: readonly number[]
   people: boolean
+  /** Only the title or lines between tell a needed value, so that none of these lines may be missed. */
+  needsLines: boolean
   /** Whether a text alone in its row is plainly no record: it is merged across the table, or names an office. */
   standsApart(row: Row, text: string): boolean
 }
 
 export const filledCells = ({cells}: Row): Cell[] => cells.filter((cell) => !isEmpty(cell))
+
+export const lineOf = (row: Row): string => filledCells(row).map(cleanCell).join(' ')
 
 /** `(1) (2) (3)` beneath the headings. A spreadsheet makes -1 of `(1)`. */
 export function isNumbering(row: Row, head: Row | undefined): boolean {
@@ -34,15 +42,16 @@ const total =
   /^(?:(?:ยอด|น้ำหนัก|จำนวน|ผล)?รวม(?:ทั้งสิ้น|ทั้งหมด|ยอด|จำนวน|เป็นเงิน|เงิน|น้ำหนัก|คะแนน)*|ยอดยก(?:ไป|มา)|(?:grand |sub ?)?total|sum)(?![\p{L}\p{M}])/iu
 const note =
   /^(?:[*(.…_#]|หมายเหตุ|ลงชื่อ|ผู้(?:จัดทำ|รับรอง|รายงาน|ตรวจ|บันทึก)|(?:ขอ)?รับรอง|ตรวจ(?:แล้ว|ถูก)|(?:ข้อมูล ?)?ณ วันที่|ที่มา|พิมพ์(?:เมื่อ|วันที่)|(?:หน้า|แผ่น|มิติ|ด้าน|วัน)(?:ที่)? ?[\d๐-๙.]|- ?[\d๐-๙]+ ?-$|(?:notes?|source|page|generated)\b)/i
+const signer = /^(?:ตำแหน่ง(?!ประเภท)|หัวหน้า|ผู้|นัก|เจ้า|รักษา|ปฏิบัติ|นาย|นาง)/
 const vacant = /^[-–( ]*(?:ตำแหน่ง|อัตรา)? ?ว่าง(?:[-–() ]|เดิม|$)/
 const hasLetters = (text: string) => /\p{L}/u.test(text)
 const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|อัตรา|ราย(?:การ)?|ตำแหน่ง/g, ''))
 
 /**
- * `whole` are the row's cells with what merged cells stand for. `atFoot`: a total or a note came since the last record.
+ * `whole` are the row's cells with what merged cells stand for. `noted`: the last note since the last record.
  * In doubt a row is a record, so that it is refused with a reason and not lost.
  */
-export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, atFoot: boolean): LineKind {
+export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, noted: string | null): LineKind {
   const {cells} = row
   if (layout.people && layout.keys.some((at) => hasLongNumber(cells[at]))) return 'record'
   const texts = filledCells(row).map(cleanCell)
@@ -58,17 +67,24 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, atF
   if (layout.people && (keys.length > 0 ? keys : texts).some((text) => vacant.test(text))) return 'vacant'
   if (isWhole && texts.length > 2 && keys.length > 0) return 'record'
   if (keys.length === 0 && !layout.people && filled > layout.needed.length / 2) return 'record'
-  return kindOfSparse(row, {texts, words, hasKey: keys.length > 0, isWhole}, layout, atFoot)
+  return kindOfSparse(row, {texts, words, hasKey: keys.length > 0, isWhole}, layout, noted)
 }
 
 type Sparse = {texts: string[]; words: string[]; hasKey: boolean; isWhole: boolean}
 
-function kindOfSparse(row: Row, {texts, words, hasKey, isWhole}: Sparse, layout: Layout, atFoot: boolean): LineKind {
+function kindOfSparse(row: Row, sparse: Sparse, layout: Layout, noted: string | null): LineKind {
+  const {texts, words, hasKey, isWhole} = sparse
   const [first = ''] = words
-  if (texts.length > 3 || row.cells.some(isBadCell)) return hasKey ? 'record' : 'note'
+  const holds = (places: readonly number[], what: RegExp) => places.some((at) => what.test(cleanCell(row.cells[at])))
+  const isDescribed = holds(layout.details, /\p{L}/u)
+  const nobody = layout.people && isDescribed && texts.length > 1 ? 'vacant' : 'note'
+  if (texts.length > 3 || row.cells.some(isBadCell)) return hasKey ? 'record' : nobody
   if (note.test(first) && !(isWhole && texts.length > 1 && layout.needed.length > 1)) return 'note'
-  const isMisplaced = layout.numbers.some((at) => /\p{L}{4}/u.test(cleanCell(row.cells[at]).replace(/\p{M}/gu, '')))
-  if (words.length === 1 && (!hasKey || isMisplaced || layout.standsApart(row, first))) return 'between'
-  if (words.length === 2 && !isWhole && layout.standsApart(row, words.join(' '))) return 'between'
-  return hasKey && (isWhole || !atFoot) ? 'record' : 'note'
+  if (noted !== null && !isWhole && (signer.test(first) || /^\( ?(?:นาย|นาง|\.)/.test(noted))) return 'note'
+  const isLine = words.length === 1 || (words.length === 2 && !isWhole && !isDescribed)
+  if (isLine && layout.standsApart(row, words.join(' '))) return 'between'
+  const isNoName = holds(layout.numbers, /[\p{L}\p{M}]{6}/u) || (layout.needsLines && !isWhole && !splitTitle(first))
+  if (words.length === 1 && !isDescribed && (!hasKey || isNoName)) return 'between'
+  if (!hasKey) return nobody
+  return isWhole || noted === null ? 'record' : 'note'
 }

@@ -53,7 +53,7 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
   const words = wordsOf(column)
   if (!column.between || !words) return false
   const rows = part.records.filter(({carried}) => !(column.field in carried)).length
-  if (rows === 0) return part.records.length > 0 || part.rows.length === 0
+  if (rows === 0) return part.records.length > 0
   const named = new Set([...part.titles, part.sheet.name].flatMap((title) => inLine(column, title)))
   const [word = ''] = named
   const read = named.size === 1 ? words.read(word, '') : null

@@ -2,9 +2,8 @@
 import type {Cell, Merge, Row} from '../sheets/cell.ts'
 import {type Found, isSameRow} from './find-tables.ts'
 import {type Column, type TableForm, wordsOf} from './form.ts'
-import {filledCells, kindOfLine, type Layout, type LineKind} from './lines.ts'
+import {kindOfLine, type Layout, type LineKind, lineOf} from './lines.ts'
 import type {Matched} from './match-columns.ts'
-import {cleanCell} from './texts.ts'
 
 /** Words from the lines above, by field. */
 export type Carried = Readonly<Record<string, string>>
@@ -24,22 +23,23 @@ export function recordsOf(found: Found, matched: readonly Matched[], form: Table
   const leftOut: LeftOut[] = []
   let carried: Carried = {}
   let lines: string[] = []
-  let atFoot = false
+  let noted: string | null = null
   let above: readonly Cell[] = []
   for (const row of found.rows) {
     const whole = merged(row)
     const kind: LineKind | 'headings' = found.head.some((each) => isSameRow(each, row))
       ? 'headings'
-      : kindOfLine(row, whole, layout, atFoot)
+      : kindOfLine(row, whole, layout, noted)
     if (kind === 'record' || kind === 'vacant') above = withoutDitto(whole, above)
     if (kind === 'record') {
       if (lines.length > 0) carried = carry(carried, lines.splice(0), form.columns)
       records.push({row, cells: above, carried})
     } else if (kind !== 'blank') leftOut.push({kind, row: row.row})
-    if (kind === 'between') lines.push(filledCells(row).map(cleanCell).join(' '))
+    if (kind === 'between') lines.push(lineOf(row))
     // a printed page repeats the title too
     if (kind === 'headings') lines = lines.filter((line) => !found.titles.includes(line.replace(/ ?\(ต่อ\)$/, '')))
-    atFoot = kind !== 'record' && (atFoot || kind === 'total' || kind === 'note')
+    if (kind === 'note') noted = lineOf(row)
+    else if (kind === 'record' || kind === 'headings') noted = null
   }
   return {records, leftOut}
 }
@@ -57,7 +57,9 @@ function layoutOf({head, sheet, titles}: Found, matched: readonly Matched[], {co
     keys: placesOf(({key}) => key),
     needed: placesOf(({needed, gives, key}) => needed || (gives && key)),
     numbers: placesOf(({kind, key}) => key && (kind === 'nationalId' || kind === 'code')),
+    details: placesOf(({key, between}) => !key && !between).filter((at) => at > (matched[1]?.at ?? 0)),
     people: people ?? false,
+    needsLines: columns.some((each) => each.between && each.needed && !matched.some(({column}) => column === each)),
     standsApart: ({row}, text) =>
       across.has(row) || titles.includes(text) || (isWide && columns.some((each) => inLine(each, text).length > 0)),
   }
@@ -79,8 +81,12 @@ function carry(before: Carried, lines: readonly string[], columns: readonly Colu
   })
   const main = columns.find(({between, needed}) => between && needed)
   if (main && unknown.length > 0) now[main.field] ??= unknown.at(-1) ?? ''
-  const stays = ([field]: [string, string]) => !((columns.find((each) => each.field === field)?.within ?? '') in now)
-  return {...Object.fromEntries(Object.entries(before).filter(stays)), ...now}
+  // what was named first is the outer heading: when it changes, those beneath it end
+  const held = Object.entries(before)
+  const ends = held.findIndex(
+    ([field]) => field in now || (columns.find((each) => each.field === field)?.within ?? '') in now,
+  )
+  return {...Object.fromEntries(held.filter(([field], at) => ends < 0 || at < ends || field === main?.field)), ...now}
 }
 
 /** Gives rows, asked for from top to bottom, the values of the merged cells that reach down into them. */

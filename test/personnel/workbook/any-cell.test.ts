@@ -1,9 +1,7 @@
 import test from 'ava'
 import * as fc from 'fast-check'
-import {refusedWorkbook} from '../../../src/personnel/workbook/refused-workbook.ts'
 import type {Cell} from '../../../src/platform/sheets/cell.ts'
-import {parseSheet} from '../../../src/platform/sheets/parse-sheet.ts'
-import {goodOfficial, goodRow, readSheetOf} from './one-row.ts'
+import {goodOfficial, goodRow, readSheetOf, refusedOf, sheetOf} from './one-row.ts'
 
 /** All ways to write each cell of the same official. */
 const styles: Record<string, Cell[]> = {
@@ -85,16 +83,17 @@ test('whatever stands in the cells, each row is an official or is refused with a
   const row = fc.dictionary(fc.constantFrom(...Object.keys(goodRow)), anyCell, {minKeys: 1})
   fc.assert(
     fc.property(fc.array(row, {minLength: 1, maxLength: 4}), (changes) => {
-      const {read, rows, refused, problems, warnings} = readSheetOf(...changes)
+      const {read, rows, refused, problems, table} = readSheetOf(...changes)
       t.is(read, rows.length + refused.length)
       t.true(refused.every((each) => each.problems.length > 0))
       t.deepEqual(
         problems,
         refused.flatMap((each) => each.problems),
       )
+      const leftOut = table.remarks.filter(({problem}) => problem.key.startsWith('table.rows.'))
       t.is(
-        read + warnings.filter(({problem}) => problem.key === 'workbook.row.noOfficial').length <= changes.length,
-        true,
+        leftOut.reduce((sum, {problem}) => sum + Number(problem.values?.count), read),
+        changes.length,
       )
     }),
     {numRuns: 1000},
@@ -105,16 +104,9 @@ test('whatever stands in the cells, the refused rows come back as text that is r
   const row = fc.dictionary(fc.constantFrom('ชื่อ', 'นามสกุล', 'ตำแหน่ง', 'วุฒิการศึกษา'), anyText, {minKeys: 1})
   await fc.assert(
     fc.asyncProperty(row, async (changes) => {
-      const reading = readSheetOf({...changes, เงินเดือน: 'ตามวุฒิ'})
-      const {rows} = await parseSheet(await refusedWorkbook(reading, 'th'))
-      const headings = rows[0]!.cells.map(String)
-      for (const heading of Object.keys(changes)) {
-        const [sent, back] = [
-          reading.refused[0]!.cells[reading.headings.indexOf(heading)],
-          rows[1]!.cells[headings.indexOf(heading)],
-        ]
-        t.is(back ?? '', sent!.toWellFormed())
-      }
+      const {rows} = await refusedOf(sheetOf({...changes, เงินเดือน: 'ตามวุฒิ'}))
+      for (const [heading, sent] of Object.entries(changes))
+        t.is(rows[1]!.cells[rows[0]!.cells.indexOf(heading)] ?? '', sent.toWellFormed())
     }),
     {numRuns: 100},
   )

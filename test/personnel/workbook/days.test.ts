@@ -14,6 +14,12 @@ test('a day is read in every way it is written, the day always before the month'
     'วันที่ 5 มีนาคม พ.ศ. 2531',
     '5 มีนาคม ค.ศ. 1988',
     '5/3/1988',
+    '5 March 1988',
+    '5-Mar-88',
+    'Mar 5th, 1988',
+    '2531/3/5',
+    '5/3/31',
+    32207,
     '1988-03-05',
     '5/3/2531 14:30',
     '1988-03-05T00:00:00',
@@ -25,12 +31,10 @@ test('a day is read in every way it is written, the day always before the month'
 
 test('what is ambiguous or no day is refused', (t) => {
   const refused: Record<string, string> = {
-    '5/3/31': 'date.twoDigitYearReadings',
     '13/2/45': 'date.twoDigitYearReadings',
     '31 เม.ย. 2518': 'date.noSuchDayIn.4',
     '29/2/2530': 'date.noLeapDay',
-    '5/13/2531': 'date.noSuchMonth',
-    '5 March 1988': 'date.englishMonth',
+    '13/13/2531': 'date.noSuchMonth',
     '19880305': 'date.digitsOnly',
     '2531': 'date.yearAlone',
     '5/3/2200': 'date.yearOutOfRange',
@@ -42,12 +46,11 @@ test('what is ambiguous or no day is refused', (t) => {
   t.deepEqual(refusalsOf({วันเกิด: null}), [['วันเกิด', 'workbook.cell.missing']])
 })
 
-test('a number that is not shown as a date is refused, the hint naming the day it would be', (t) => {
-  t.deepEqual(refusalsOf({วันเกิด: 32207}), [['วันเกิด', 'workbook.day.number']])
-  t.true(hintsOf({วันเกิด: 32207})[0]?.includes('5 มีนาคม พ.ศ. 2531'))
+test('a number that is no likely day is refused, the hint naming the day it would be', (t) => {
+  t.deepEqual(refusalsOf({วันเกิด: 45000}), [['วันเกิด', 'workbook.day.number']])
+  t.true(hintsOf({วันเกิด: 45000})[0]?.includes('15 มีนาคม พ.ศ. 2566'))
   t.false(hintsOf({วันเกิด: 19880305})[0]?.includes('พ.ศ.'))
-  const from1904 = read({...sheetOf({วันเกิด: 30745}), from1904: true})
-  t.is(from1904.problems[0]?.hint?.values?.day, '1988-03-05')
+  t.is(read({...sheetOf({วันเกิด: 30745}), from1904: true}).rows[0]?.official.birthDate, '1988-03-05')
 })
 
 test('nobody is born after today or more than 100 years ago', (t) => {
@@ -65,6 +68,6 @@ test('nobody enters before the 15th birthday, or more than one year ahead', (t) 
 })
 
 test('a bad day in an optional column refuses the row too', (t) => {
-  t.deepEqual(refusalsOf({วันที่ดำรงตำแหน่งปัจจุบัน: '1/7/68'})[0]?.[0], 'วันที่ดำรงตำแหน่งปัจจุบัน')
-  t.deepEqual(refusalsOf({วันที่ดำรงตำแหน่งปัจจุบัน: 45000}), [['วันที่ดำรงตำแหน่งปัจจุบัน', 'workbook.day.number']])
+  t.deepEqual(refusalsOf({วันที่ดำรงตำแหน่งปัจจุบัน: '31/6/2568'})[0]?.[0], 'วันที่ดำรงตำแหน่งปัจจุบัน')
+  t.deepEqual(refusalsOf({วันที่ดำรงตำแหน่งปัจจุบัน: 2565}), [['วันที่ดำรงตำแหน่งปัจจุบัน', 'workbook.day.number']])
 })

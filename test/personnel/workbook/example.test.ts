@@ -33,7 +33,7 @@ test('the example workbook gives 420 officials, of whom 30 are refused at the ce
 })
 
 test('the good rows of the example are the officials it describes', async (t) => {
-  const {rows, warnings} = await readOfficialsFile(file(), options)
+  const {rows, table} = await readOfficialsFile(file(), options)
   const count = (of: (official: (typeof rows)[number]['official']) => string) => {
     const counts: Record<string, number> = {}
     for (const {official} of rows) counts[of(official)] = (counts[of(official)] ?? 0) + 1
@@ -61,7 +61,7 @@ test('the good rows of the example are the officials it describes', async (t) =>
   t.is(rows.filter(({official}) => official.birthDate === '1967-10-01').length, 1)
   t.is(rows.filter(({official}) => official.birthDate === '1967-10-02').length, 1)
   t.deepEqual(
-    warnings.map(({column}) => column),
+    table.remarks.map(({column}) => column),
     ['ลำดับ', 'หมายเหตุ'],
   )
 })
@@ -76,8 +76,7 @@ test('the same officials written as text with columns are read the same', async 
 })
 
 test('the cells of a row can be had once more', async (t) => {
-  const {headings} = await readOfficialsFile(file(), options)
-  const cells = await cellsOfRows(file(), [2, 91])
+  const {cells, headings} = await cellsOfRows({...options, bytes: file(), rows: [2, 91]})
   t.deepEqual([...cells.keys()], [2, 91])
   t.is(cells.get(91)?.[headings.indexOf('วันเกิด')], '25 เม.ย. 2510')
 })

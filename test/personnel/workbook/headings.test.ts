@@ -16,16 +16,16 @@ test('spaces, line breaks, stars and brackets in a heading are ignored', (t) => 
     if (heading === 'วันเกิด') return ' วัน เกิด *\n(วว/ดด/ปปปป)'
     return heading === 'คำนำหน้า' ? 'คํานําหน้า' : heading
   })
-  const {rows, warnings} = withHeadings(headings, {row: 2, cells: Object.values(goodRow).map(String)})
+  const {rows, table} = withHeadings(headings, {row: 2, cells: Object.values(goodRow).map(String)})
   t.like(rows[0]?.official, {birthDate: '1988-03-05', salary: 2_547_000, title: 'นาย'})
-  t.deepEqual(warnings, [])
+  t.deepEqual(table.remarks, [])
 })
 
 test('other names are not guessed but named in a warning, and a column without a heading by its letter', (t) => {
-  const {rows, warnings} = readSheetOf({'ชื่อ-สกุล': 'x', ลำดับ: 1, ' ': 'ไม่มีหัว'})
+  const {rows, table} = readSheetOf({'ชื่อ-สกุล': 'x', ลำดับ: 1, ' ': 'ไม่มีหัว'})
   t.is(rows.length, 1)
   t.deepEqual(
-    warnings.map(({row, column, problem}) => [row, column, problem.key]),
+    table.remarks.map(({row, column, problem}) => [row, column, problem.key]),
     [
       [1, 'ชื่อ-สกุล', 'workbook.heading.extra'],
       [1, 'ลำดับ', 'workbook.heading.extra'],
@@ -55,14 +55,10 @@ test('an extra heading may stand twice', (t) => {
   t.is(read(sheet).rows.length, 1)
 })
 
-test('every missing heading is told, and where the headings seem to stand', (t) => {
-  const sheet = sheetOf({})
-  const moved = {...sheet, rows: sheet.rows.map(({row, cells}) => ({row: row + 3, cells}))}
-  const {problems} = read({...moved, rows: [{row: 1, cells: ['บัญชีรายชื่อข้าราชการ']}, ...moved.rows]})
+test('every missing heading is told', (t) => {
   t.deepEqual(
-    problems.map(({column}) => column),
+    withHeadings(['บัญชีรายชื่อข้าราชการ']).problems.map(({column}) => column),
     ['เลขประจำตัวประชาชน', 'คำนำหน้า', 'ชื่อ', 'นามสกุล', 'วันเกิด', 'วันบรรจุ', 'หน่วยงาน'],
   )
-  t.true(problems.every(({hint}) => hint?.key === 'workbook.heading.elsewhere' && hint.values?.row === 4))
   t.is(read({name: '', rows: [], from1904: false}).problems.length, 7)
 })

@@ -1,11 +1,15 @@
 // A workbook with one valid row, which each test changes as needed.
+
 import {columns} from '../../../src/personnel/workbook/columns.ts'
-import {readOfficials} from '../../../src/personnel/workbook/read-officials.ts'
+import {officialsTable, readOfficials} from '../../../src/personnel/workbook/read-officials.ts'
 import type {OfficialRead, WorkbookReading} from '../../../src/personnel/workbook/reading.ts'
 import type {Unit} from '../../../src/personnel/workbook/unit-lookup.ts'
-import {langs, translator} from '../../../src/platform/messages/index.ts'
+import {type Lang, langs, translator} from '../../../src/platform/messages/index.ts'
 import type {Message} from '../../../src/platform/refusal.ts'
 import type {Cell, Sheet} from '../../../src/platform/sheets/cell.ts'
+import {parseSheets} from '../../../src/platform/sheets/parse-sheet.ts'
+import type {Answers} from '../../../src/platform/table/reading.ts'
+import {refusedWorkbook} from '../../../src/platform/table/refused-workbook.ts'
 
 export const today = '2027-01-15'
 
@@ -76,7 +80,7 @@ export const goodOfficial: OfficialRead = {
 /** Five ids with valid check digits. */
 export const ids = ['9490211126489', '9490311205674', '9490411284860', '9490613106237', '9490513581375']
 
-type Changes = Record<string, Cell | undefined>
+export type Changes = Record<string, Cell | undefined>
 
 /**
  * A sheet with one row for each set of changes to the valid row. An undefined value removes the column from all rows.
@@ -102,11 +106,19 @@ export function sheetOf(...changes: Changes[]): Sheet {
 
 export const readSheetOf = (...changes: Changes[]): WorkbookReading => read(sheetOf(...changes))
 
-export function read(sheet: Sheet): WorkbookReading {
-  const reading = readOfficials(sheet, {units, today})
+export function read(sheets: Sheet | Sheet[], answers: Answers = {}): WorkbookReading {
+  const reading = readOfficials([sheets].flat(), {units, today, answers})
   for (const {problem, hint} of reading.problems) for (const each of [problem, hint]) if (each) sayIn(each)
-  for (const {problem} of reading.warnings) sayIn(problem)
+  for (const {problem} of [...reading.warnings, ...reading.table.remarks]) sayIn(problem)
+  for (const {asks} of reading.table.questions) sayIn(asks)
   return reading
+}
+
+/** The workbook of its refused rows, read back. */
+export async function refusedOf(sheet: Sheet, lang: Lang = 'th'): Promise<Sheet> {
+  const {refused} = read(sheet)
+  const table = officialsTable([sheet], {units, today}).plain(refused.map(({row}) => row))
+  return (await parseSheets(await refusedWorkbook(table, refused, lang)))[0]!
 }
 
 /** Fails the test if a message is missing in one of the two languages. */

@@ -43,10 +43,11 @@ test('titles that are not on the list are refused with it', (t) => {
     t.is(refusalsOf({คำนำหน้า: other})[0]?.[0], 'คำนำหน้า')
 })
 
-test('a title joined to the first name is refused where its own cell is empty, with the split in the hint', (t) => {
-  t.deepEqual(refusalsOf({คำนำหน้า: null, ชื่อ: 'นางสาวสมหญิง'}), [['คำนำหน้า', 'workbook.title.glued']])
-  const [hint = ''] = hintsOf({คำนำหน้า: null, ชื่อ: 'น.ส. สมหญิง'})
-  t.true(hint.includes('นางสาว') && hint.includes('“สมหญิง”'))
+test('a title joined to the first name is taken apart where its own cell is empty', (t) => {
+  for (const written of ['นางสาวสมหญิง', 'น.ส. สมหญิง'])
+    t.like(officialOf({คำนำหน้า: null, ชื่อ: written}), {title: 'นางสาว', firstName: 'สมหญิง'})
+  for (const written of ['นพ.สมชาย', 'นายแพทย์สมชาย'])
+    t.deepEqual(refusalsOf({คำนำหน้า: null, ชื่อ: written}), [['คำนำหน้า', 'person.title.unknown']])
   t.deepEqual(refusalsOf({คำนำหน้า: null}), [['คำนำหน้า', 'workbook.cell.missing']])
 })
 

@@ -79,7 +79,7 @@ test('kinds of staff have other names, and nothing stands for a civil servant', 
   }
   for (const [written, type] of Object.entries(names))
     t.is(officialOf({ประเภทบุคลากร: written}).personnelType, type as 'ข้าราชการ')
-  t.deepEqual(refusalsOf({ประเภทบุคลากร: 'จ้างเหมา'}), [['ประเภทบุคลากร', 'workbook.personnelType.unknown']])
+  t.deepEqual(refusalsOf({ประเภทบุคลากร: 'อาสาสมัคร'}), [['ประเภทบุคลากร', 'workbook.personnelType.unknown']])
 })
 
 test('a civil servant needs post number, position, type and level', (t) => {
@@ -152,5 +152,5 @@ test('a status is one of five, and at work where nothing is said', (t) => {
     t.is(officialOf({สถานะ: status}).status, status)
   t.is(officialOf({สถานะ: null}).status, 'ปฏิบัติราชการ')
   t.is(officialOf({สถานะ: undefined}).status, 'ปฏิบัติราชการ')
-  t.deepEqual(refusalsOf({สถานะ: 'ลาออก'}), [['สถานะ', 'workbook.status.unknown']])
+  t.deepEqual(refusalsOf({สถานะ: 'รอคำสั่ง'}), [['สถานะ', 'workbook.status.unknown']])
 })

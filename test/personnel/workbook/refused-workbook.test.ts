@@ -1,8 +1,6 @@
 import test from 'ava'
-import {refusedWorkbook} from '../../../src/personnel/workbook/refused-workbook.ts'
 import type {Cell, Sheet} from '../../../src/platform/sheets/cell.ts'
-import {parseSheet} from '../../../src/platform/sheets/parse-sheet.ts'
-import {goodOfficial, ids, read, readSheetOf, sheetOf} from './one-row.ts'
+import {goodOfficial, ids, read, readSheetOf, refusedOf, sheetOf} from './one-row.ts'
 
 const bad = {เงินเดือน: 'ตามวุฒิ', วันเกิด: '13/2/45', ชื่อ: '<b>=1+1</b>', โทรศัพท์: '=1+1', หมายเหตุ: 'ของเดิม'}
 
@@ -20,8 +18,7 @@ function mended({rows, ...sheet}: Sheet, row: number, changes: Record<string, Ce
 }
 
 test('the reasons stand beside their cells, under the headings of the file', async (t) => {
-  const reading = readSheetOf({}, bad)
-  const {rows} = await parseSheet(await refusedWorkbook(reading, 'th'))
+  const {rows} = await refusedOf(sheetOf({}, bad))
   const headings = rows[0]!.cells.map(String)
   t.is(headings[headings.indexOf('วันเกิด') + 1], 'เหตุผล – วันเกิด')
   t.is(headings[headings.indexOf('เงินเดือน') + 1], 'เหตุผล – เงินเดือน')
@@ -38,7 +35,7 @@ test('the reasons stand beside their cells, under the headings of the file', asy
 
 test('sent again as it is, it is refused for the same reasons; corrected, it is taken over', async (t) => {
   const reading = readSheetOf({}, bad)
-  const sheet = await parseSheet(await refusedWorkbook(reading, 'th'))
+  const sheet = await refusedOf(sheetOf({}, bad))
   const again = read(sheet)
   t.deepEqual(
     again.problems.map(({column, value, problem}) => ({column, value, problem})),
@@ -48,12 +45,12 @@ test('sent again as it is, it is refused for the same reasons; corrected, it is 
     mended(sheet, 2, {เงินเดือน: '25470', วันเกิด: '5/3/2531', ชื่อ: 'สมชาย', เลขที่ตำแหน่ง: '11', โทรศัพท์: '042-000-001'}),
   )
   t.deepEqual(corrected.rows[0]?.official, {...goodOfficial, nationalId: ids[1]!})
-  t.true(corrected.warnings.every(({problem}) => problem.key === 'workbook.heading.extra'))
+  t.true(corrected.table.remarks.every(({problem}) => problem.key === 'workbook.heading.extra'))
 })
 
 test('a second round does not pile up reasons, and English has its own', async (t) => {
-  const first = await parseSheet(await refusedWorkbook(readSheetOf(bad), 'th'))
-  const second = await parseSheet(await refusedWorkbook(read(first), 'en'))
+  const first = await refusedOf(sheetOf(bad))
+  const second = await refusedOf(first, 'en')
   const headings = second.rows[0]!.cells.map(String)
   t.false(headings.some((heading) => heading.startsWith('เหตุผล')))
   t.is(headings.filter((heading) => heading.startsWith('Reason – ')).length, 3)
@@ -61,8 +58,8 @@ test('a second round does not pile up reasons, and English has its own', async (
 })
 
 test('days and numbers come back as text that is read the same', async (t) => {
-  const reading = readSheetOf({วันเกิด: {date: '1988-03-05'}, เลขที่ตำแหน่ง: 1109, เงินเดือน: 'x'})
-  const sheet = await parseSheet(await refusedWorkbook(reading, 'th'))
+  const sent = sheetOf({วันเกิด: {date: '1988-03-05'}, เลขที่ตำแหน่ง: 1109, เงินเดือน: 'x'})
+  const sheet = await refusedOf(sent)
   const corrected = read(mended(sheet, 2, {เงินเดือน: '25,470'}))
   t.like(corrected.rows[0]?.official, {birthDate: '1988-03-05', positionNumber: '1109'})
 })
@@ -71,7 +68,14 @@ test('a file in which four rows of ten are bad loses none of the others', async 
   const changes = Array.from({length: 5}, (_, at) => (at % 5 < 2 ? {เงินเดือน: 'x'} : {}))
   const reading = readSheetOf(...changes)
   t.deepEqual([reading.read, reading.rows.length, reading.refused.length], [5, 3, 2])
-  const {rows} = await parseSheet(await refusedWorkbook(reading, 'th'))
+  const {rows} = await refusedOf(sheetOf(...changes))
   t.is(rows.length, 3)
   t.is(sheetOf(...changes).rows.length, 6)
+})
+
+test('a refused row takes with it what the rest of the file settled: the order of its days, and its office', async (t) => {
+  const lacking = {หน่วยงาน: undefined, วันที่ดำรงตำแหน่งปัจจุบัน: undefined}
+  const sheet = sheetOf({...lacking, วันเกิด: '3/5/1988', เงินเดือน: 'x'}, {วันเกิด: '7/25/1984'})
+  const back = await refusedOf({...sheet, name: 'สนจ.'})
+  t.like(read(mended(back, 2, {เงินเดือน: 25470})).rows[0]?.official, {birthDate: '1988-03-05', unitId: 'hr'})
 })

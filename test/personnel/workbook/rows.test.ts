@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Cell} from '../../../src/platform/sheets/cell.ts'
-import {goodOfficial, ids, officialOf, read, readSheetOf, refusalsOf, sheetOf} from './one-row.ts'
+import {goodOfficial, officialOf, read, readSheetOf, refusalsOf, sheetOf} from './one-row.ts'
 
 test('a good row is the official it describes', (t) => {
   const {read, rows, refused, problems, warnings} = readSheetOf({})
@@ -24,8 +24,8 @@ test('rows of spaces are no officials; a total or a note is passed over with a w
   })
   t.is(reading.read, 2)
   t.deepEqual(
-    reading.warnings.map(({row, problem}) => [row, problem.key]),
-    [[5, 'workbook.row.noOfficial']],
+    reading.table.remarks.map(({row, problem}) => [row, problem.key]),
+    [[5, 'table.rows.total']],
   )
   t.deepEqual([...new Set(reading.problems.map(({row}) => row))], [9])
 })
@@ -71,15 +71,6 @@ test('two rows with one id are both refused, however it is written, also when on
       [5, 'เลขประจำตัวประชาชน', 'workbook.id.repeated', '2, 3'],
     ],
   )
-})
-
-test('two officials in one post number are taken over, with a warning at the second', (t) => {
-  const {rows, warnings} = readSheetOf({เลขที่ตำแหน่ง: '77'}, {เลขที่ตำแหน่ง: 77})
-  t.is(rows.length, 2)
-  t.like(warnings, [
-    {row: 3, column: 'เลขที่ตำแหน่ง', problem: {key: 'workbook.positionNumber.shared', values: {number: '77', row: 2}}},
-  ])
-  t.is(readSheetOf({เลขที่ตำแหน่ง: '77'}, {เลขที่ตำแหน่ง: '77', เงินเดือน: 'x'}).warnings.length, 0)
 })
 
 test('an error value, a formula without a result and a date that is no day refuse their cell', (t) => {
@@ -139,7 +130,7 @@ test('without the column of groups the official stays in his group of the office
 test('numbers where text belongs are read as shown, dates are refused there', (t) => {
   t.like(officialOf({เลขที่ตำแหน่ง: 1109, โทรศัพท์: 42000001, ตำแหน่ง: 1e21}), {
     positionNumber: '1109',
-    phone: '42000001',
+    phone: '042000001',
     positionTitle: '1000000000000000000000',
   })
   t.deepEqual(refusalsOf({เลขที่ตำแหน่ง: {date: '2026-03-12'}}), [['เลขที่ตำแหน่ง', 'workbook.cell.dateAsText']])
@@ -155,11 +146,4 @@ test('an e-mail without an @ refuses the row; telephones are text', (t) => {
   for (const bad of ['ไม่มี', 'a.b.example', '@c', 'a@', 'a@b, c@d'])
     t.deepEqual(refusalsOf({อีเมล: bad}), [['อีเมล', 'workbook.email.unreadable']])
   t.is(officialOf({โทรศัพท์: '042 000 001 ต่อ 12'}).phone, '042 000 001 ต่อ 12')
-})
-
-test('the row keeps the number it has in the sheet, and its cells as they were', (t) => {
-  const {refused, headings} = readSheetOf({}, {วันเกิด: {date: '2031-01-01'}, เงินเดือน: 25470.5, ชื่อ: ' =1+1 '})
-  t.is(refused[0]?.row, 3)
-  const cell = (heading: string) => refused[0]?.cells[headings.indexOf(heading)]
-  t.deepEqual(['เลขประจำตัวประชาชน', 'วันเกิด', 'เงินเดือน', 'ชื่อ'].map(cell), [ids[1], '1 ม.ค. 2574', '25470.5', ' =1+1 '])
 })

@@ -20,7 +20,7 @@ test('a unit is found by name, abbreviation and everyday abbreviations, whatever
   t.is(unitOf('จ.มห'), 'province')
 })
 
-test('typing errors and names without their province are refused with the nearest names', (t) => {
+test('typing errors and halves of names are refused with the nearest names', (t) => {
   for (const written of ['สำนักงานคลังจังหวัดมุกดาหร', 'สำนักงานคลัง', 'สำนักงานคลังมุกดาหาร']) {
     t.deepEqual(refusalsOf({หน่วยงาน: written, กลุ่มงาน: null}), [['หน่วยงาน', 'workbook.unit.unknown']])
     t.true(hintsOf({หน่วยงาน: written, กลุ่มงาน: null})[0]?.startsWith('ชื่อที่ใกล้เคียง: สำนักงานคลังจังหวัดมุกดาหาร'))
