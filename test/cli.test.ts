@@ -5,6 +5,7 @@ import {join, resolve} from 'node:path'
 import {pathToFileURL} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
 import {freshAddress, onceOf} from './support/database.ts'
+import {fileOf, person} from './support/personnel-file.ts'
 
 /** As `npm run mukda` starts it: half as long as without. */
 const asStarted = ['--max-semi-space-size=8', `--import=${pathToFileURL('src/quick-start.js')}`]
@@ -73,6 +74,27 @@ test.serial('an office takes in its units and its workbook, and is checked again
     refused: 0,
   })
 })
+
+once(
+  'open questions end an import with 1; a file answers them, and words are remembered unless it is a dry run',
+  async (t) => {
+    const {run, folder} = await commandLine(t)
+    await run('seed')
+    const [file, answers] = [join(folder, 'people.xlsx'), join(folder, 'answers.json')]
+    writeFileSync(file, await fileOf([person(1, {unit: 'สสจ.'}), person(2, {unit: 'สสจ.'})]))
+    const bring = (...more: string[]) => run('import', 'officials', file, '--json', ...more)
+    const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
+    writeFileSync(answers, '{')
+    t.is((await bring('--answers', answers)).code, 2)
+    writeFileSync(answers, JSON.stringify({'unit:สสจ': health}))
+    t.is((await bring('--dry-run', '--answers', answers)).code, 0)
+    const asked = await bring()
+    t.is(asked.code, 1)
+    t.like(asked.json(), {questions: [{id: 'unit:สสจ', column: 'หน่วยงาน', value: 'สสจ.', choices: [health], rows: 2}]})
+    t.like((await bring('--answers', answers)).json(), {created: 2})
+    t.like((await bring()).json(), {unchanged: 2, questions: {length: 0}})
+  },
+)
 
 once('the law answers without a database, one question or many, in the order asked', async (t) => {
   const {run, folder} = await commandLine(t)

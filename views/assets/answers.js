@@ -15,9 +15,20 @@ document.addEventListener('change', ({target}) => {
   sending = mine
 })
 
-document.addEventListener('submit', () => {
-  unsaved = false
-})
+// The rows on the page are those of the reading before: they are not applied while a choice waits.
+document.addEventListener(
+  'submit',
+  (event) => {
+    const waiting = document.querySelector('form:has([data-unsent]:not([hidden]))')
+    if (waiting && event.target.action.endsWith('/application')) {
+      event.preventDefault()
+      event.stopPropagation()
+      setTimeout(() => waiting.requestSubmit())
+    }
+    unsaved = false
+  },
+  {capture: true},
+)
 
 addEventListener('beforeunload', (event) => {
   if (unsaved) event.preventDefault()

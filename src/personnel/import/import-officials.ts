@@ -1,4 +1,5 @@
 // Imports a workbook without a preview, for the command line and the example province.
+
 import {canSome} from '../../platform/access/ability.ts'
 import {allDone, oneAhead} from '../../platform/db/batches.ts'
 import {newId} from '../../platform/ids.ts'
@@ -19,6 +20,7 @@ import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import {newImport} from './import.actions.ts'
 import {imports, insertImport, insertRows} from './import.store.ts'
+import {keptSheets} from './import.ts'
 import {unlessOvertaken} from './import-apply.ts'
 import {type ImportDirectory, importDirectory} from './import-directory.ts'
 import {addTo, draftOf, draftOfRefused, emptyTally, warningsByRow} from './import-draft.ts'
@@ -139,7 +141,7 @@ async function importReading(
     state: 'applied',
     rowsRead: reading.read,
     warnings: JSON.stringify(table.remarks),
-    sheets: JSON.stringify(table.sheets),
+    sheets: keptSheets(table.sheets),
     readAt: work.now,
     appliedAt: work.now,
     appliedByName: work.actor.name,

@@ -9,7 +9,7 @@ import {inWork} from '../../platform/work.ts'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import {deleteRows, imports, insertRows} from './import.store.ts'
-import {importAddress} from './import.ts'
+import {importAddress, keptSheets} from './import.ts'
 import {clearing} from './import-cleared.ts'
 import {importDirectory} from './import-directory.ts'
 import {addTo, draftOf, draftOfRefused, emptyTally, type Tally, warningsByRow} from './import-draft.ts'
@@ -105,7 +105,7 @@ async function conclude(
       rowsRead: reading.read,
       problems: isUnreadable ? JSON.stringify(reading.problems) : null,
       warnings: JSON.stringify([...reading.table.remarks, ...cleared]),
-      sheets: JSON.stringify(reading.table.sheets),
+      sheets: keptSheets(reading.table.sheets),
       touched: null,
       readAt: work.now,
     } as const

@@ -5,14 +5,12 @@ import {formModel} from '../../platform/http/form.ts'
 import {newId} from '../../platform/ids.ts'
 import type {JobProgress} from '../../platform/jobs/index.ts'
 import type {Lang, Translate} from '../../platform/messages/index.ts'
-import type {Message} from '../../platform/refusal.ts'
-import type {CellProblem, Remark} from '../../platform/table/reading.ts'
 import {formatInstant} from '../../platform/thai/buddhist-date.ts'
 import {daysBetween} from '../../platform/thai/day.ts'
 import {ordersAddress} from '../order/order.ts'
 import {type ImportState, type ImportVerb, importAddress, importsAddress, mayIn} from './import.ts'
-import {clearedKey} from './import-cleared.ts'
 import type {TooMany} from './import-moves.ts'
+import {clearedIn, fileCallouts, say} from './import-remarks.page.ts'
 import type {ImportTable} from './tables.ts'
 
 const tones = {
@@ -72,27 +70,13 @@ export function importPage(seen: ImportSeen) {
     underWay,
     progress: underWay && job ? progressOf(job, t) : null,
     failed: job?.state === 'failed' && job.error ? say(job.error, t) : null,
-    unreadable: row.state === 'unreadable' ? unreadableOf(row, t) : null,
-    remarks: remarksOf(
-      warningsOf(row).filter((each) => !isCleared(each)),
-      'info',
-      'import.page.warnings',
-      t,
-    ),
-    cleared: remarksOf(
-      row.state === 'previewed' ? warningsOf(row).filter(isCleared) : [],
-      'attention',
-      'import.page.cleared',
-      t,
-    ),
+    ...fileCallouts(row, t),
     touched: touchedOf(seen),
     orderNeeded: orderNeededOf(seen),
     facts: aboutOf(seen),
     ...actionsOf(seen, underWay),
   }
 }
-
-const say = (message: Message, t: Translate): string => t(message.key, message.values)
 
 const countsOf = ({rowsRead, created, changed, unchanged, refused, warned}: ImportTable) => ({
   read: rowsRead,
@@ -118,34 +102,6 @@ const progressOf = ({state, percent, said}: JobProgress, t: Translate) => ({
   percent,
   note: said ? say(said, t) : null,
 })
-
-function unreadableOf({problems}: ImportTable, t: Translate) {
-  const found = JSON.parse(problems ?? '[]') as CellProblem[]
-  const items = found.map(({problem, hint}) => ({
-    text: [problem, hint].flatMap((each) => (each ? [say(each, t)] : [])).join(' '),
-    href: null,
-  }))
-  return {tone: 'attention', title: t('import.page.unreadable'), text: null, items}
-}
-
-const warningsOf = ({warnings}: ImportTable): Remark[] => JSON.parse(warnings ?? '[]')
-
-const isCleared = ({problem}: Remark): boolean => problem.key === clearedKey
-
-const mostRemarks = 30
-
-function remarksOf(found: readonly Remark[], tone: string, title: string, t: Translate) {
-  if (found.length === 0) return null
-  const items = found.slice(0, mostRemarks).map(({row = 0, problem}) => ({
-    text: [problem.key === 'workbook.row.noOfficial' && t('import.touched.rowHidden', {row}), say(problem, t)]
-      .filter(Boolean)
-      .join(t('layout.colon')),
-    href: null,
-  }))
-  const more = found.length - items.length
-  if (more > 0) items.push({text: t('import.page.moreWarnings', {count: more}), href: null})
-  return {tone, title: t(title), text: null, items}
-}
 
 function touchedOf({row, touched, t}: ImportSeen) {
   if (!touched) return null
@@ -216,9 +172,7 @@ function actionsOf({row, ability, tooMany, unanswered, t}: ImportSeen, underWay:
       follows: [
         ...effect('apply'),
         ...(refused > 0 ? [t('import.apply.refused', {count: refused})] : []),
-        ...warningsOf(row)
-          .filter(isCleared)
-          .map(({problem}) => t('import.apply.cleared', problem.values)),
+        ...clearedIn(row).map(({problem}) => t('import.apply.cleared', problem.values)),
         ...(unanswered > 0 ? [t('import.apply.unanswered', {count: unanswered})] : []),
         t('import.apply.together'),
         t('import.apply.undo', {days}),

@@ -41,6 +41,9 @@ export type Value = string | number | null
 /** Salary in satang, days as `YYYY-MM-DD`, a unit by its id. */
 export type FieldChange = {field: ValueField; before: Value; after: Value}
 
+/** The name of a single sheet is of no use, and is not kept. */
+export const keptSheets = (names: readonly string[]): string | null => (names.length > 1 ? JSON.stringify(names) : null)
+
 export const sheetsOf = ({sheets}: {sheets: string | null}): string[] => JSON.parse(sheets ?? '[]')
 
 export type TouchedRow = {row: number; officialId: string}

@@ -2,7 +2,7 @@
 import {type Cell, isDateCell, textOf} from '../sheets/cell.ts'
 import {serialDay} from '../sheets/serial-day.ts'
 import type {Day} from '../thai/day.ts'
-import {arabicDigits} from '../thai/digits.ts'
+import {arabicDigits, plainNumber} from '../thai/digits.ts'
 import {type DateWay, readThaiDate} from '../thai/read-thai-date.ts'
 import {said} from './asking.ts'
 import type {Wrong} from './form.ts'
@@ -28,7 +28,8 @@ export function orderShown(cell: Cell): 'dayFirst' | 'monthFirst' | 'either' | n
 export type Oddity = 'shortYear' | 'serial' | 'dateCell'
 
 /** Five digits count the days from 1927 on; six those of a year that was typed in the Buddhist Era. */
-const isSerial = (cell: Cell): boolean => /^\s*(?:[1-7]|2[0-7])\d{4}(?:\.\d+)?\s*$/.test(textOf(cell))
+const isSerial = (cell: Cell): boolean =>
+  /[\d๐-๙]{5}/.test(textOf(cell)) && /^(?:[1-7]|2[0-7])\d{4}(?:\.\d+)?$/.test(plainNumber(textOf(cell)))
 
 export function oddityOf(cell: Cell): Oddity | null {
   if (typeof cell === 'object') return isDateCell(cell) ? 'dateCell' : null
@@ -43,7 +44,7 @@ const writeDay = {key: 'workbook.cell.writeDay'}
 
 export function dayIn(cell: Cell, form: DayForm): Day | Wrong {
   if (isDateCell(cell)) return form.dateCells === 'asShown' ? cell.date : asTyped(cell.date, form.dateCells)
-  if (typeof cell === 'number' || isSerial(cell)) return counted(Number(textOf(cell)), form)
+  if (typeof cell === 'number' || isSerial(cell)) return counted(Number(plainNumber(textOf(cell))), form)
   if (form.order === null && orderShown(cell) !== null) return waits
   return written(textOf(cell), {monthFirst: form.order === 'monthFirst', era: form.shortYear as DateWay['era']})
 }

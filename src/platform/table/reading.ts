@@ -28,6 +28,8 @@ export type CellProblem = {row: number; column: string; value: string; problem: 
 
 export type Remark = {row?: number; column?: string; problem: Message}
 
+export const isOfExtraColumn = ({problem}: Remark): boolean => problem.key.startsWith('workbook.heading.')
+
 export type Reading = {
   /** The names of the sheets that were read. */
   sheets: string[]
@@ -55,11 +57,11 @@ export function rowAt(place: number, sheets: readonly string[]): {row: number; s
 
 const mostNamed = 10
 
-/** Rows as a sentence names them: `5, 7 (คลังจังหวัด)`. */
+/** Rows as a sentence names them: `5, 7 “คลังจังหวัด”; 3 “สสจ.”`. */
 export function rowsNamed(places: readonly number[], sheets: readonly string[]): string {
-  const named = places.slice(0, mostNamed).map((place) => {
-    const {row, sheet} = rowAt(place, sheets)
-    return sheet === undefined ? String(row) : `${row} (${sheet})`
-  })
-  return named.join(', ') + (places.length > mostNamed ? ', …' : '')
+  const rows = places.slice(0, mostNamed).map((place) => rowAt(place, sheets))
+  const named = [...Map.groupBy(rows, ({sheet}) => sheet)].map(
+    ([sheet, some]) => some.map(({row}) => row).join(', ') + (sheet === undefined ? '' : ` “${sheet}”`),
+  )
+  return named.join('; ') + (places.length > mostNamed ? ', …' : '')
 }

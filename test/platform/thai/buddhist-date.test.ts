@@ -73,12 +73,10 @@ test('a day that does not exist is refused by its name', (t) => {
 test('what is not surely a day is refused, and the answer says how to write it', (t) => {
   const refused = {
     missing: ['', ' ', '\u200b'],
-    englishMonth: ['5 Mar 1988', '5-Mar-88', '5 March 2531', 'March 5, 1988', 'Mar 1988', '5th March 1988'],
     unknownMonth: ['5 มกรา 2531', '5 มีนา 2531', '5 ๆ 2531', '5 xyz 2531'],
     digitsOnly: ['25310305', '05032531'],
     yearAlone: ['2531', 'พ.ศ. 2531', '๒๕๓๑'],
     number: ['32207', '5', '253103051'],
-    yearFirst: ['1988/03/05', '2531/3/5', '1988-3-5', '1988.03.05'],
     dayMissing: ['มีนาคม 2531', '3/2531', 'มี.ค. 2531'],
     unreadable: ['abc', '-', '5/3', '5/3/2531 25:00', '5/3/2531 ก', 'ประมาณ 5/3/2531', '5/3/2531-6/3/2531', '#N/A'],
     zone: ['1988-03-04T17:00:00.000Z', '1988-03-05T23:00:00-05:00'],

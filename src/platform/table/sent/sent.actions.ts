@@ -15,7 +15,7 @@ import {type Caller, inWork, type Work} from '../../work.ts'
 import {answersOf, remember} from '../answer/answer.ts'
 import type {TableForm} from '../form.ts'
 import {readTable, type Table} from '../read-table.ts'
-import {type Answers, openQuestions, type Question, type Reading} from '../reading.ts'
+import {type Answers, isOfExtraColumn, openQuestions, type Question, type Reading} from '../reading.ts'
 import type {Intake, Led} from './sent.intake.ts'
 import {type About, type Sent, sealContent, sentAddress, sentOf, sentTables} from './sent.ts'
 
@@ -72,7 +72,7 @@ function needsLook({reading, rows}: Table, atOnce: boolean): boolean {
   const isAsked = openQuestions(reading).length > 0
   if (rows.length === 0)
     return isAsked || reading.remarks.some(({problem}) => /unreadColumn|answered/.test(problem.key))
-  return atOnce && (isAsked || reading.remarks.some(({problem}) => !problem.key.startsWith('workbook.heading.')))
+  return atOnce && (isAsked || !reading.remarks.every(isOfExtraColumn))
 }
 
 function refuseUnread({reading: {problems}, rows}: Table): void {

@@ -1,4 +1,5 @@
 // Shows how a table was read, with a choice wherever its sender may say otherwise (partial `table/reading`).
+
 import {can} from '../../access/ability.ts'
 import type {Ctx} from '../../http/context.ts'
 import {type FieldDefinition, formModel} from '../../http/form.ts'
@@ -10,7 +11,8 @@ import type {Message} from '../../refusal.ts'
 import {acceptedSheets} from '../../sheets/file-kind.ts'
 import {limitsSaid} from '../../sheets/limits.ts'
 import {markOf, optionsOf} from '../answer/answer.ts'
-import {openQuestions, type Question, type Reading} from '../reading.ts'
+import {said} from '../asking.ts'
+import {isOfExtraColumn, openQuestions, type Question, type Reading} from '../reading.ts'
 import {type Sent, sentAddress} from './sent.ts'
 
 /** The field in which a table is sent, with its limits. */
@@ -30,21 +32,22 @@ function fieldOf(question: Question, t: Translate): FieldDefinition {
   return {...field, options: optionsOf(choices, t), ...(answer !== null && {blank: null})}
 }
 
-const callout = (tone: string, title: string, said: readonly (Message | null)[][], t: Translate) => {
-  const texts = said.map((some) => some.flatMap((each) => (each ? t(each.key, each.values) : [])).join(' '))
+const callout = (tone: string, title: string, lines: readonly (Message | null)[][], t: Translate) => {
+  const texts = lines.map((some) => some.flatMap((each) => (each ? t(each.key, each.values) : [])).join(' '))
   return texts.length === 0
     ? null
     : {tone, title: t(title), text: null, items: texts.map((text) => ({text, href: null}))}
 }
 
-/** Columns that are not read stand in the table of columns. */
-const remarksCallout = (remarks: Reading['remarks'], t: Translate) =>
-  callout(
-    'info',
-    'table.remarks',
-    remarks.filter(({problem}) => !problem.key.startsWith('workbook.heading.')).map(({problem}) => [problem]),
-    t,
-  )
+/** The columns that are not read are named in one sentence. */
+function remarksCallout(remarks: Reading['remarks'], t: Translate) {
+  const names = remarks
+    .filter(isOfExtraColumn)
+    .map(({column}) => column)
+    .join(', ')
+  const others = remarks.filter((each) => !isOfExtraColumn(each)).map(({problem}) => [problem])
+  return callout('info', 'table.remarks', names ? [...others, [said('remark.extraColumns', {names})]] : others, t)
+}
 
 /** `open`: nothing was applied yet, so that it can be read again. */
 export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?: Given) {
@@ -70,6 +73,8 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?:
   })
   const columns = all.filter(({answer, samples}) => answer !== null && samples)
   const isPlain = ({column, means}: (typeof all)[number]) => column === means
+  // whoever turns to the rows has seen the columns
+  const isFirstLook = ctx.querystring === ''
   return {
     action: sentAddress(sent.id),
     can: {answer: may},
@@ -80,7 +85,8 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?:
     columns,
     settled: all.filter(({answer, samples}) => answer !== null && !samples),
     summary: t('table.columns', {read: columns.filter(({answer}) => answer !== 'unread').length, all: columns.length}),
-    unfolded: may && (!columns.every(isPlain) || Object.keys(draft).length > 0 || sent.location === null),
+    unfolded:
+      may && ((isFirstLook && !columns.every(isPlain)) || Object.keys(draft).length > 0 || sent.location === null),
     submit: t(sent.location === null ? 'table.goOn' : 'table.readAgain'),
     remarks: remarksCallout(remarks, t),
     problems: callout(
