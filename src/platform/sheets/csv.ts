@@ -1,6 +1,7 @@
 // Reads CSV files (RFC 4180) as spreadsheets and old systems write them.
 import {Refusal} from '../refusal.ts'
 import type {Sheet} from './cell.ts'
+import {checkLines} from './count-rows.ts'
 import {decodeText, textCell} from './encoding.ts'
 import type {Limits} from './limits.ts'
 import {findSeparator} from './separator.ts'
@@ -19,6 +20,7 @@ export function csvSheets(bytes: Uint8Array, most: Limits): Sheet[] {
   const whole = decodeText(bytes)
   const [line = '', named] = separatorLine.exec(whole) ?? []
   const text = whole.slice(line.length)
+  checkLines(text, most.rows)
   const built = new SheetBuilder(most)
   for (const {row, cells} of records(text, named ?? findSeparator(text))) {
     for (let at = 0; at < cells.length; at += 1) built.add(at, textCell(cells[at]!))

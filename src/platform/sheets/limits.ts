@@ -7,6 +7,8 @@ export const limits = {
   fileBytes: 64 * megabyte,
   /** `.xls` and `.xlsb`, which are held in memory whole. */
   binaryBytes: 16 * megabyte,
+  /** A damaged one may keep the library busy for ever. */
+  binaryMs: 60_000,
   inflatedBytes: 500 * megabyte,
   /** Rows with a value, of all visible sheets together. */
   rows: 200_000,
@@ -37,6 +39,11 @@ export const limitsSaid = (rows: number = limits.rows): Message => ({
 export const corrupt = () => new Refusal('invalid', {key: 'sheet.corrupt'})
 
 export const encrypted = () => new Refusal('invalid', {key: 'sheet.encrypted'})
+
+export const unreadBinary = () => new Refusal('invalid', {key: 'sheet.binaryUnread'})
+
+export const binaryTooLarge = (bytes: number) =>
+  new Refusal('too-large', {key: 'sheet.binaryTooLarge', values: {mb: Math.round(bytes / megabyte)}})
 
 export const tooManyRows = (rows: number) => new Refusal('too-large', {key: 'sheet.tooManyRows', values: {rows}})
 

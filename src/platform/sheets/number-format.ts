@@ -11,21 +11,22 @@ export type NumberFormat = {
 }
 
 /** Built-in formats, which have no code in the file: 14-17 and 22 everywhere, the others in Asian and Thai editions. */
-const builtInDates = new Set([
-  14, 15, 16, 17, 22, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58, 71, 72, 73, 74, 77,
-])
-const builtInPercents = new Set([9, 10, 67, 68])
+const builtInDates = [14, 15, 16, 17, 22, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58, 71, 72, 73, 74, 77]
+const builtInPercents = [9, 10, 67, 68]
 const builtInBuddhist = 81
 
 const thaiBuddhistCalendar = 7
 
+/** Codes that mean to us what the built-in formats do. */
+export const builtInCodes: readonly (readonly [id: number, code: string])[] = [
+  ...builtInDates.map((id) => [id, 'd/m/yyyy'] as const),
+  ...builtInPercents.map((id) => [id, '0%'] as const),
+  [builtInBuddhist, 'd/m/bb'],
+]
+
 /** The format of a built-in number for which the file has no code. */
-export const builtInFormat = (id: number): NumberFormat => ({
-  isDate: builtInDates.has(id) || id === builtInBuddhist,
-  isBuddhist: id === builtInBuddhist,
-  isPercent: builtInPercents.has(id),
-  pattern: null,
-})
+export const builtInFormat = (id: number): NumberFormat =>
+  readFormat(builtInCodes.find(([each]) => each === id)?.[1] ?? '')
 
 /** Reads a format code such as `[$-107041E]d mmm yyyy;@`, `#,##0.00` or `000-000-0000`. */
 export function readFormat(code: string): NumberFormat {

@@ -2,9 +2,31 @@
 import {Refusal} from '../refusal.ts'
 import type {Sheet} from './cell.ts'
 import {csvSheets} from './csv.ts'
-import {sheetKind} from './file-kind.ts'
-import {checkFileSize, type Limits, limits} from './limits.ts'
+import {type SheetFormat, sheetFormat} from './file-kind.ts'
+import {binaryTooLarge, checkFileSize, type Limits, limits, unreadBinary} from './limits.ts'
 import {parseWorkbook} from './parse-workbook.ts'
+import {sheetsFromThread} from './sheet-thread.ts'
+
+/** Every thread loads its readers anew, so those of the rarer kinds wait until they are needed. */
+const readers: Record<SheetFormat, (bytes: Uint8Array, most: Limits) => Sheet[] | Promise<Sheet[]>> = {
+  xlsx: parseWorkbook,
+  csv: csvSheets,
+  ods: async (bytes, most) => (await import('./ods.ts')).odsSheets(bytes, most),
+  xml: async (bytes, most) => (await import('./xml-spreadsheet.ts')).xmlSheets(bytes, most),
+  web: async (bytes, most) => (await import('./web-table.ts')).webSheets(bytes, most),
+  xls: readBinary,
+  xlsb: readBinary,
+}
+
+/** In a thread of its own, wherever it is called. What is too much for that thread may well be read as .xlsx. */
+async function readBinary(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
+  if (bytes.length > most.binaryBytes) throw binaryTooLarge(most.binaryBytes)
+  try {
+    return await sheetsFromThread(new URL('./binary-workbook.worker.ts', import.meta.url), {bytes, most}, most.binaryMs)
+  } catch (error) {
+    throw error instanceof Refusal && error.told.key === 'sheet.memory' ? unreadBinary() : error
+  }
+}
 
 /**
  * All worksheets in their order, at least one of them visible. Large files belong in a worker: see `readSheets`.
@@ -12,7 +34,7 @@ import {parseWorkbook} from './parse-workbook.ts'
  */
 export async function parseSheets(bytes: Uint8Array, most: Limits = limits): Promise<Sheet[]> {
   checkFileSize(bytes, most.fileBytes)
-  const sheets = (await sheetKind(bytes)) === 'xlsx' ? await parseWorkbook(bytes, most) : csvSheets(bytes, most)
+  const sheets = await readers[await sheetFormat(bytes)](bytes, most)
   if (sheets.every(({hidden}) => hidden)) throw new Refusal('invalid', {key: 'sheet.noVisibleSheet'})
   return sheets
 }

@@ -1,5 +1,6 @@
 // Reads the sheets of an .xlsx workbook in the thread in which it is called.
 import type {Sheet} from './cell.ts'
+import {checkRowTags} from './count-rows.ts'
 import {type Limits, tooManySheets} from './limits.ts'
 import {readSharedStrings} from './shared-strings.ts'
 import {SheetBuilder} from './sheet-builder.ts'
@@ -14,6 +15,9 @@ export async function parseWorkbook(bytes: Uint8Array, limits: Limits): Promise<
   const parts = await openParts(bytes, limits.inflatedBytes)
   const {sheets, sharedStrings, styles, from1904} = await findParts(parts)
   if (sheets.length > limits.sheets) throw tooManySheets(limits.sheets)
+  const visible = sheets.filter(({hidden}) => !hidden).map(({part}) => part)
+  // opened again, so that nothing counts twice against the limit of inflating
+  await checkRowTags(await openParts(bytes, limits.inflatedBytes), visible, limits.rows)
   const context = {
     ...(sharedStrings
       ? await readSharedStrings(parts.read(sharedStrings))

@@ -25,9 +25,11 @@ export function serialDay(serial: number, from1904: boolean, isBuddhist: boolean
 }
 
 /** A cell of type `d`: `1988-03-05`, with or without a time. */
-export function isoDay(text: string): DateCell | BadCell {
+export function isoDay(text: string, isBuddhist = false): DateCell | BadCell {
   const [, year = '', month = '', day = ''] = /^(\d{4})-(\d\d)-(\d\d)(?:T[\d:.]*Z?)?$/.exec(text) ?? []
-  return year === '' ? noDay(text) : shownDay(Number(year), Number(month), Number(day))
+  return year === ''
+    ? noDay(text)
+    : shownDay(Number(year) + (isBuddhist ? buddhistOffset : 0), Number(month), Number(day))
 }
 
 /** Typing 5/3/2531 into a cell makes it a date in the year 2531, so a year above 2400 is a Buddhist one. */

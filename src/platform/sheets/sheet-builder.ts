@@ -10,6 +10,7 @@ export class SheetBuilder {
   #counted = 0
   #rows: Row[] = []
   #merges: Merge[] = []
+  #endedMerges = 0
   readonly #hiddenColumns = new Set<number>()
   readonly #cells: Cell[] = []
   #struck = false
@@ -52,6 +53,13 @@ export class SheetBuilder {
       this.#merges.push({top, left, bottom, right})
   }
 
+  /** Cuts off the ranges so far below this row. */
+  endMergesAt(row: number): void {
+    for (const merge of this.#merges.splice(this.#endedMerges))
+      this.merge({...merge, bottom: Math.min(merge.bottom, row)})
+    this.#endedMerges = this.#merges.length
+  }
+
   hideColumns(from: number, to: number): void {
     for (let at = Math.max(from, 0); at <= to && at < this.#most.columns; at += 1) this.#hiddenColumns.add(at)
   }
@@ -64,6 +72,7 @@ export class SheetBuilder {
     this.sheets.push(hidden ? {name, rows: [], from1904, hidden} : sheet)
     this.#rows = []
     this.#merges = []
+    this.#endedMerges = 0
     this.#hiddenColumns.clear()
   }
 }

@@ -16,11 +16,10 @@ type Relation = {id: string; type: string; target: string}
 /** Follows the relations from the package to its workbook. @throws Refusal invalid where there is none */
 export async function findParts(parts: Parts): Promise<WorkbookParts> {
   const workbook = (await readRelations(parts, '')).find((relation) => relation.type === 'officeDocument')?.target
-  if (!workbook || !parts.has(workbook)) throw notAWorkbook(parts)
-  if (workbook.endsWith('.bin')) throw new Refusal('invalid', {key: 'sheet.binaryWorkbook'})
+  if (!workbook || !parts.has(workbook)) throw notAWorkbook()
   const relations = await readRelations(parts, workbook)
   const {sheets, from1904, isWorkbook} = await readWorkbook(parts.read(workbook))
-  if (!isWorkbook) throw notAWorkbook(parts)
+  if (!isWorkbook) throw notAWorkbook()
   const target = (type: string) => {
     const part = relations.find((relation) => relation.type === type)?.target
     return part && parts.has(part) ? part : null
@@ -33,8 +32,7 @@ export async function findParts(parts: Parts): Promise<WorkbookParts> {
   return {sheets: worksheets, sharedStrings: target('sharedStrings'), styles: target('styles'), from1904}
 }
 
-const notAWorkbook = (parts: Parts) =>
-  new Refusal('invalid', {key: parts.has('xl/workbook.bin') ? 'sheet.binaryWorkbook' : 'sheet.otherZip'})
+const notAWorkbook = () => new Refusal('invalid', {key: 'sheet.otherZip'})
 
 /** The relations of a part (`''` is the package). Targets are full part names; of a type only the last word is kept. */
 async function readRelations(parts: Parts, of: string): Promise<Relation[]> {

@@ -9,19 +9,25 @@ let last: Promise<unknown> = Promise.resolve()
 
 /**
  * Runs a module that calls `answer` in a thread and returns its result; `onPiece` receives what it sends before that.
- * @throws Refusal as thrown by the task; too-large when the thread needs more memory than it may use
+ * @throws Refusal as thrown by the task; too-large when the thread needs more memory or time than it may use
  */
 export function inWorker<Input, Piece, Result>(
   module: URL,
   input: Input,
   onPiece: (piece: Piece) => void = () => {},
+  mostMs?: number,
 ): Promise<Result> {
-  const mine = last.then(() => run<Input, Piece, Result>(module, input, onPiece))
+  const mine = last.then(() => run<Input, Piece, Result>(module, input, onPiece, mostMs))
   last = mine.catch(() => {})
   return mine
 }
 
-function run<Input, Piece, Result>(module: URL, input: Input, onPiece: (piece: Piece) => void): Promise<Result> {
+function run<Input, Piece, Result>(
+  module: URL,
+  input: Input,
+  onPiece: (piece: Piece) => void,
+  mostMs?: number,
+): Promise<Result> {
   const worker = new Worker(module, {
     workerData: input,
     resourceLimits: {maxOldGenerationSizeMb: limits.workerMemoryMb, maxYoungGenerationSizeMb: 16},
@@ -34,7 +40,11 @@ function run<Input, Piece, Result>(module: URL, input: Input, onPiece: (piece: P
   })
   worker.on('error', (error: NodeJS.ErrnoException) => reject(isOutOfMemory(error) ? outOfMemory() : error))
   worker.on('exit', (code) => reject(new Error(`The worker ended with ${code} before it answered`)))
-  return promise.finally(() => worker.terminate())
+  const timer = mostMs === undefined ? undefined : setTimeout(() => reject(outOfMemory()), mostMs)
+  return promise.finally(() => {
+    clearTimeout(timer)
+    return worker.terminate()
+  })
 }
 
 const isOutOfMemory = (error: NodeJS.ErrnoException) => error.code === 'ERR_WORKER_OUT_OF_MEMORY'

@@ -28,8 +28,12 @@ export async function scanXml(pieces: AsyncIterable<Uint8Array>, sink: XmlSink):
     rest = scan(rest + decoder.decode(piece, {stream: true}), sink)
     if (rest.length > limits.runOfCharacters) throw corrupt()
   }
-  rest = scan(rest + decoder.decode(), sink)
-  if (rest.trim() !== '') throw corrupt()
+  scanXmlText(rest + decoder.decode(), sink)
+}
+
+/** The same for a text that is there whole. */
+export function scanXmlText(xml: string, sink: XmlSink): void {
+  if (scan(xml, sink).trim() !== '') throw corrupt()
 }
 
 /** Scans all complete tags and returns the rest. */
@@ -114,6 +118,12 @@ export function attribute(attributes: string, name: string): string | null {
   return decodeEntities(attributes.slice(from, attributes.indexOf('"', from)))
 }
 
+/** An attribute that is a whole number from 1 on. */
+export function countIn(attributes: string, name: string, otherwise: number): number {
+  const count = Number(attribute(attributes, name))
+  return Number.isSafeInteger(count) && count > 0 ? count : otherwise
+}
+
 export const isTrue = (value: string | null): boolean => value === '1' || value === 'true' || value === 'on'
 
 /** An attribute in single quotes, or with white space around its equals sign. */
@@ -127,7 +137,7 @@ function unusualAttribute(attributes: string, name: string): string | null {
 
 const named: Record<string, string> = {amp: '&', lt: '<', gt: '>', quot: '"', apos: "'"}
 
-function decodeEntities(text: string): string {
+export function decodeEntities(text: string): string {
   if (!text.includes('&')) return text
   return text.replace(/&(?:#(\d{1,7})|#x([0-9a-f]{1,6})|(amp|lt|gt|quot|apos));/gi, (whole, decimal, hex, name) => {
     if (name) return named[String(name).toLowerCase()] ?? whole

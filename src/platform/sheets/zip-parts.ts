@@ -4,6 +4,10 @@ import {type Entry, fromBufferPromise} from 'yauzl'
 import {corrupt, encrypted, inflatesTooFar} from './limits.ts'
 
 export type Parts = {
+  /** In small letters. */
+  names: readonly string[]
+  /** The inflated size that the file states: good for a guess, never for a limit. */
+  size(name: string): number
   /** Whether the file has a part with this name, ignoring case. */
   has(name: string): boolean
   /** The part's bytes as they are inflated. @throws Refusal too-large; invalid when the data is damaged */
@@ -24,6 +28,8 @@ export async function openParts(bytes: Uint8Array, mostInflated: number): Promis
     if (inflated > mostInflated) throw inflatesTooFar(mostInflated)
   }
   return {
+    names: [...found.keys()],
+    size: (name) => found.get(name.toLowerCase())?.entry.uncompressedSize ?? 0,
     has: (name) => found.has(name.toLowerCase()),
     read: (name) => {
       const part = found.get(name.toLowerCase())

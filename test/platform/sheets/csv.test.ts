@@ -3,12 +3,9 @@ import * as fc from 'fast-check'
 import {csvSheets} from '../../../src/platform/sheets/csv.ts'
 import {limits} from '../../../src/platform/sheets/limits.ts'
 import {writeCsv} from '../../../src/platform/sheets/write-csv.ts'
+import {windows874} from './written-as.ts'
 
 const parse = (bytes: Uint8Array | string, most = {}) => csvSheets(Buffer.from(bytes), {...limits, ...most})[0]!
-
-/** Thai text in the old code page, one byte per letter. */
-const windows874 = (text: string) =>
-  Buffer.from([...text].map((letter) => (letter >= 'ก' ? letter.charCodeAt(0) - 0x0e00 + 0xa0 : letter.charCodeAt(0))))
 
 test('the separator is the one that splits the first lines alike', (t) => {
   for (const separator of [',', ';', '\t']) {
@@ -70,4 +67,52 @@ test('what is written is read back the same, and holds no formula', async (t) =>
 test('numbers and days stand in text as people read them', async (t) => {
   const bytes = await writeCsv({headings: ['a'], rows: [[-5, {date: '1988-03-05'}, null, 'x']]})
   t.is(Buffer.from(bytes).toString(), '\ufeffa\r\n-5,5 มี.ค. 2531,,x\r\n')
+})
+
+const cellsOf = (bytes: Uint8Array | string) => parse(bytes).rows.map(({cells}) => cells)
+
+test('a table is read the same with any separator and encoding, under any title', (t) => {
+  const value = fc.constantFrom('25,470', 'น้ำฝน', 'เธอ', '12 ม.3, ต.มุก, อ.เมือง', 'ก; ข', '11', '123', 'สอง\nบรรทัด')
+  const table = fc
+    .integer({min: 2, max: 5})
+    .chain((width) => fc.array(fc.array(value, {minLength: width, maxLength: width}), {minLength: 1}))
+  const titles = fc.subarray(['บัญชีรายชื่อ', 'ณ 1 ต.ค., 2569', 'รวม 1,250 คน'])
+  const encoding = fc.constantFrom<(text: string) => Uint8Array>(
+    (text) => Buffer.from(text),
+    windows874,
+    (text) => Buffer.from(text, 'utf16le'),
+    (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
+    (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
+  )
+  const property = fc.property(
+    table,
+    titles,
+    fc.constantFrom(...',;\t|'),
+    encoding,
+    (rows, above, separator, encode) => {
+      const all = [...above.map((title) => [title]), rows[0]!.map(() => 'หัว'), ...rows]
+      const field = (text: string) => (text.includes(separator) || text.includes('\n') ? `"${text}"` : text)
+      t.deepEqual(cellsOf(encode(all.map((row) => row.map(field).join(separator)).join('\r\n'))), all)
+    },
+  )
+  fc.assert(property, {seed: 1, numRuns: 400})
+})
+
+test('one column stays one, with commas in its amounts and sentences', (t) => {
+  for (const lines of [
+    ['เงิน', '25,470', '1,250,000.50'],
+    ['ชื่อ', 'ก, ข', 'ค, ง'],
+    ['ชื่อ', 'ก', 'ข;ค'],
+  ])
+    t.deepEqual(cellsOf(lines.join('\n')).flat(), lines)
+})
+
+test('a first line may name the separator, and a formula that only keeps zeros is its text', (t) => {
+  t.deepEqual(parse('sep=;\r\na,b,c;d').rows, [{row: 1, cells: ['a,b,c', 'd']}])
+  t.deepEqual(cellsOf('="0011","=""0012""",="1,5",=A1'), [['0011', '0012', '1,5', '=A1']])
+})
+
+test('a bad byte in UTF-8 spoils its cell and no other', (t) => {
+  const bytes = Buffer.concat([Buffer.from('ชื่อ,นามสกุล\nสม'), Buffer.from([0xff]), Buffer.from(',ใจดี')])
+  t.deepEqual(cellsOf(bytes)[1], [{bad: 'bytes', text: 'สม\ufffd'}, 'ใจดี'])
 })

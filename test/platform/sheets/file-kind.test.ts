@@ -26,14 +26,14 @@ test('whatever its name, another kind of file is refused by a reason that helps'
   t.is(await refusal(Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex')), 'invalid: sheet.otherKind')
   t.is(await refusal(Buffer.alloc(100)), 'invalid: sheet.unknownKind')
   t.is(await refusal(new Uint8Array()), 'invalid: sheet.empty')
-  t.is(await refusal(Buffer.from('<html><table><tr><td>ชื่อ</td></tr></table>')), 'invalid: sheet.markup')
+  t.is(await refusal(Buffer.from('<html><table><tr><td>ชื่อ</td></tr></table>')), 'xls')
   t.is(await refusal(Buffer.from('\ufeff<?xml version="1.0"?><Workbook/>')), 'invalid: sheet.markup')
   t.is(await refusal(Buffer.from('\ufeffชื่อ\tนามสกุล', 'utf16le')), 'csv')
 })
 
 test('an old workbook and a locked one look alike, and are told apart', async (t) => {
   const old = write({SheetNames: ['a'], Sheets: {a: utils.aoa_to_sheet([['x']])}}, {type: 'buffer', bookType: 'biff8'})
-  t.is(await refusal(old), 'invalid: sheet.oldWorkbook')
+  t.is(await refusal(old), 'xls')
   const locked = Buffer.concat([
     oldMark,
     Buffer.alloc(500),

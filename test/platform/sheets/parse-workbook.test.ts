@@ -235,5 +235,5 @@ test('a zip file that is no workbook is told from one', async (t) => {
   const document = await zipOf({'word/document.xml': '<document/>'})
   t.is((await t.throwsAsync(parseWorkbook(document, limits)))?.message, 'invalid: sheet.otherZip')
   const binary = await zipOf({'xl/workbook.bin': 'x'})
-  t.is((await t.throwsAsync(parseWorkbook(binary, limits)))?.message, 'invalid: sheet.binaryWorkbook')
+  t.is((await t.throwsAsync(parseWorkbook(binary, limits)))?.message, 'invalid: sheet.binaryUnread')
 })

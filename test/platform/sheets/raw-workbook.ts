@@ -7,7 +7,7 @@ const pack = 'http://schemas.openxmlformats.org/package/2006/relationships'
 
 export type RawWorkbook = {
   /** The XML of each sheet's rows. Anything after `|` goes behind `sheetData`. */
-  sheets?: {rows: string; after?: string; hidden?: boolean; name?: string; kind?: string}[]
+  sheets?: {rows: string; before?: string; after?: string; hidden?: boolean; name?: string; kind?: string}[]
   strings?: string
   /** Format codes. Style 1 is the first of them; style 0 is General. */
   formats?: string[]
@@ -35,7 +35,7 @@ export function rawWorkbook(raw: RawWorkbook): Promise<Uint8Array> {
     ...Object.fromEntries(
       sheets.map((sheet, at) => [
         `xl/worksheets/sheet${at + 1}.xml`,
-        `<?xml version="1.0"?><worksheet xmlns="${main}"><sheetData>${sheet.rows}</sheetData>${sheet.after ?? ''}</worksheet>`,
+        `<?xml version="1.0"?><worksheet xmlns="${main}">${sheet.before ?? ''}<sheetData>${sheet.rows}</sheetData>${sheet.after ?? ''}</worksheet>`,
       ]),
     ),
     ...raw.parts,

@@ -1,0 +1,53 @@
+// Separates the tags of a web page from its text, however carelessly it is written. Nothing is run or fetched.
+import {decodeEntities, type XmlSink} from './xml.ts'
+
+const unseen = new Set(['script', 'style', 'title', 'xml'])
+const named = new Map(
+  Object.entries({
+    nbsp: '\u00a0',
+    ensp: ' ',
+    emsp: ' ',
+    ndash: '–',
+    mdash: '—',
+    lsquo: '‘',
+    rsquo: '’',
+    ldquo: '“',
+    rdquo: '”',
+    hellip: '…',
+    bull: '•',
+    middot: '·',
+    shy: '',
+    zwnj: '',
+    zwj: '',
+    lrm: '',
+    rlm: '',
+  }),
+)
+
+/** Names of tags come in small letters, and white space as a browser shows it. */
+export function scanHtml(html: string, sink: XmlSink): void {
+  const tags = /<!--|<[!?][^<>]*>|<(\/?)([a-z][\w:-]*)(?=[\s/>])([^<>]*)>/gi
+  let at = 0
+  for (let tag = tags.exec(html); tag; tag = tags.exec(html)) {
+    if (tag.index > at) sink.text(shown(html.slice(at, tag.index)))
+    const name = tag[2]?.toLowerCase() ?? ''
+    at = tags.lastIndex
+    if (tag[0] === '<!--') at = after(html, '-->', at)
+    else if (tag[1]) sink.close(name)
+    else if (unseen.has(name) && !tag[0].endsWith('/>')) at = after(html, `</${name}\\s*>`, at)
+    else if (name) sink.open(name, tag[3] ?? '')
+    tags.lastIndex = at
+  }
+  sink.text(shown(html.slice(at)))
+}
+
+function after(html: string, end: string, from: number): number {
+  const pattern = new RegExp(end, 'gi')
+  pattern.lastIndex = from
+  return pattern.test(html) ? pattern.lastIndex : html.length
+}
+
+const shown = (text: string) =>
+  decodeEntities(
+    text.replace(/[ \t\r\n]+/g, ' ').replace(/&([a-z]{3,6});?/g, (whole, name) => named.get(name) ?? whole),
+  )

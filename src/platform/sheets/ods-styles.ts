@@ -1,0 +1,51 @@
+// The styles of an OpenDocument spreadsheet, as far as they change what a cell means.
+import {attribute} from './xml.ts'
+
+/** `other`: the format that this one hands numbers on to. */
+type Format = {isBuddhist: boolean; other: string | null}
+
+type Style = {parent: string | null; format: string | null; struck?: boolean; hidden?: boolean}
+
+const mostParents = 20
+
+/** `open` is given the tags of `styles.xml` and `content.xml`; the others answer by the name of a style. */
+export function odsStyles() {
+  const styles = new Map<string | null, Style>()
+  const formats = new Map<string | null, Format>()
+  let style: Style = {parent: null, format: null}
+  let format: Format = {isBuddhist: false, other: null}
+  const inherited = <Key extends keyof Style>(name: string | null, key: Key) => {
+    let found = styles.get(name)
+    for (let step = 0; found && (found[key] ?? null) === null && step < mostParents; step += 1)
+      found = styles.get(found.parent)
+    return found?.[key] ?? null
+  }
+  const begin = (tag: string, attributes: string) => {
+    const name = attribute(attributes, 'style:name') ?? ''
+    style = {
+      parent: attribute(attributes, 'style:parent-style-name'),
+      format: attribute(attributes, 'style:data-style-name'),
+    }
+    format = {isBuddhist: false, other: null}
+    if (tag === 'style') styles.set(name, style)
+    else formats.set(name, format)
+  }
+  return {
+    open(tag: string, attributes: string) {
+      if (tag.endsWith('style')) begin(tag, attributes)
+      else if (tag === 'year') format.isBuddhist = attribute(attributes, 'number:calendar') === 'buddhist'
+      else if (tag === 'map') format.other ??= attribute(attributes, 'style:apply-style-name')
+      else if (tag === 'table-properties') style.hidden = attribute(attributes, 'table:display') === 'false'
+      else if (tag === 'text-properties') {
+        const line = attribute(attributes, 'style:text-line-through-style')
+        if (line !== null) style.struck = line !== 'none'
+      }
+    },
+    isStruck: (name: string | null) => inherited(name, 'struck') === true,
+    isHidden: (name: string | null) => inherited(name, 'hidden') === true,
+    isBuddhist(name: string | null) {
+      const own = formats.get(inherited(name, 'format'))
+      return (own?.other ? formats.get(own.other) : own)?.isBuddhist === true
+    },
+  }
+}
