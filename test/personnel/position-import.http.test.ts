@@ -56,7 +56,7 @@ type Preview = {
 
 test('posts of a workbook are looked at, accepted and added once, and their holders hold them', async (t) => {
   const {parts, named, client, send, numbers} = await office(t)
-  const official = await officialIn(parts, named(treasury).id, {positionNumber: '2'})
+  const official = await officialIn(parts, named(treasury).id, {positionNumber: '2', positionTitle: 'นักวิชาการคลัง'})
   const sent = await send(await workbook([post(), post({number: '2'}), post({number: '3', unitId: health})]))
   t.is(sent.status, 303)
   const address = sent.location ?? ''

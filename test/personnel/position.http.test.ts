@@ -33,8 +33,13 @@ type Listed = {
 
 test('posts are listed as people count, found by number and title, and filtered by whether anybody holds them', async (t) => {
   const {parts, named, head, add} = await office(t)
-  await officialIn(parts, named(health).id, {positionNumber: '10'})
+  const holder = await officialIn(parts, named(treasury).id, {positionNumber: '10'})
   for (const number of ['10', '2', '100']) t.is((await add({number})).status, 303)
+  await parts.db
+    .updateTable('official')
+    .set({unitId: named(health).id})
+    .where('id', '=', holder)
+    .execute()
   const list = async (query = '') => (await head.getJson(`/personnel/positions${query}`)).json() as Listed
   t.deepEqual(
     (await list()).items.map(({number}) => number),

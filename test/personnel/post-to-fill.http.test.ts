@@ -24,13 +24,13 @@ async function office(t: ExecutionContext) {
   const act = <T>(what: (work: Work) => Promise<T>) => inWork(parts, caller, what)
   const post = (number: string, unit = treasury) =>
     act((work) => createPosition(work, {...positionInput(named(unit).id, {number}), since: null}))
-  const move = async (id: string, positionNumber: string) => {
+  const move = async (id: string, positionNumber: string, more = {}) => {
     const row = await visibleOfficial(parts.db, caller.ability, id)
     if (!row) throw new Error('nobody')
     const way = {postingManner: 'change', postingSince: '1/1/2569'}
     const body = {...storedValues(row, 'th'), nationalId: '', version: String(row.version), reason: 'คำสั่ง', ...way}
     return act((work) =>
-      correctOfficial(work, parts.keys, id, {...body, positionNumber} as unknown as Record<string, string>),
+      correctOfficial(work, parts.keys, id, {...body, positionNumber, ...more} as unknown as Record<string, string>),
     )
   }
   return {parts, named, caller, act, post, move}
@@ -87,10 +87,11 @@ test('a unit with posts is not closed; merged into another, its posts stand ther
 })
 
 test('the file links to the post, says where it stands, and what the governor may do and why', async (t) => {
-  const {parts, named, post} = await office(t)
-  const official = await officialIn(parts, named(labour).id, {positionNumber: '1'})
+  const {parts, named, post, move} = await office(t)
+  const official = await officialIn(parts, named(treasury).id, {positionNumber: '1'})
   const unknown = await officialIn(parts, named(labour).id, {positionNumber: '2'})
   const id = await post('1')
+  await move(official, '1', {unitId: named(labour).id})
   const {cookie} = await person(parts, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const client = (await serve(t, parts)).as(cookie)
   const {text} = await client.get(`/personnel/officials/${official}`)

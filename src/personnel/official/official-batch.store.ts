@@ -8,7 +8,8 @@ import type {Keys} from '../../platform/secrets.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {positionsNamed} from '../position/position-link.store.ts'
-import type {Dated, OfficialTable, PostingColumns} from '../tables.ts'
+import {namesPostAnew} from '../position/position-link.ts'
+import type {Dated, PostingColumns} from '../tables.ts'
 import {
   derivedAnew,
   nationalIdIndex,
@@ -18,7 +19,6 @@ import {
   postingOf,
   valuesOf,
 } from './official-row.ts'
-import {leftService} from './official-status.ts'
 import {insertRows, overwriteRows} from './official-write.store.ts'
 
 /** The officials with these national ids, given by their index values. `held` locks them for the transaction. */
@@ -96,13 +96,12 @@ export type OfficialChange = {row: OfficialRow; values: OfficialValues; position
  * @returns the rows as they are now
  */
 export async function changeOfficials(db: Writer, changes: OfficialChange[], times: Times): Promise<OfficialRow[]> {
-  const postNamed = await positionsNamed(
-    db,
-    changes.filter(namesPostAnew).map(({values}) => values),
-  )
+  const named = ({row, values}: OfficialChange) => ({...values, positionId: row.positionId})
+  const isAnew = ({row, values}: OfficialChange) => namesPostAnew(row, values)
+  const postNamed = await positionsNamed(db, changes.filter(isAnew).map(named))
   const postOf = (change: OfficialChange): string | null => {
     if (change.positionId !== undefined) return change.positionId
-    return namesPostAnew(change) ? postNamed(change.values) : change.row.positionId
+    return isAnew(change) ? postNamed(named(change)) : change.row.positionId
   }
   const changed = changes.map((change) => {
     const derived = derivedAnew(change.row, change.values)
@@ -127,15 +126,6 @@ export async function changeOfficials(db: Writer, changes: OfficialChange[], tim
   )
   return changed.map(({next}) => next)
 }
-
-/**
- * Whether the values name another post: another number or kind of staff. If several posts have the number, another
- * unit can also mean another post.
- */
-const namesPostAnew = ({row, values}: OfficialChange): boolean =>
-  row.positionNumber !== values.positionNumber ||
-  row.personnelType !== values.personnelType ||
-  (row.positionId === null && row.unitId !== values.unitId)
 
 type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
 
@@ -205,24 +195,6 @@ export async function postingsInForce(db: Reader, ids: string[]) {
     rows.push(...found)
   })
   return Map.groupBy(rows, ({officialId}) => officialId)
-}
-
-/** The holders of these posts who are still in service, by the index value of the national id. */
-export async function postHolders(
-  db: Reader,
-  numbers: string[],
-): Promise<Pick<OfficialTable, 'positionNumber' | 'nationalIdIndex'>[]> {
-  const holders: Pick<OfficialTable, 'positionNumber' | 'nationalIdIndex'>[] = []
-  await inBatches(numbers, async (batch) => {
-    const found = await db
-      .selectFrom('official')
-      .select(['positionNumber', 'nationalIdIndex'])
-      .where('positionNumber', 'in', batch)
-      .where('status', '<>', leftService)
-      .execute()
-    holders.push(...found)
-  })
-  return holders
 }
 
 /** The official with this national id, with his full name; null if there is none. */

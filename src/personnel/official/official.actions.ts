@@ -9,6 +9,7 @@ import type {Keys} from '../../platform/secrets.ts'
 import {formatNationalId} from '../../platform/thai/national-id.ts'
 import type {Work} from '../../platform/work.ts'
 import {positionsNamed} from '../position/position-link.store.ts'
+import {keepsPost, kindAndNumber} from '../position/position-link.ts'
 import {postProblems} from '../position/post-to-fill.ts'
 import {lockProvince, visibleUnit} from '../unit/unit.store.ts'
 import type {OfficialRead} from '../workbook/reading.ts'
@@ -144,12 +145,12 @@ async function carryOut(work: Work, row: OfficialRow, change: Correction, reason
   work.record({...happened('corrected', changed), before, after, reason})
 }
 
-/** The numbered post of a new posting. The present post is kept if the number and the kind of staff stay the same. */
+/** The numbered post of a new posting. */
 async function postOf({db}: Work, row: OfficialRow, steps: Correction['steps']): Promise<string | null> {
   const posting = steps.find(({kind}) => kind === 'posting')?.values
   if (!posting) return row.positionId
-  const isSame = posting.positionNumber === row.positionNumber && posting.personnelType === row.personnelType
-  return isSame && row.positionId !== null ? row.positionId : (await positionsNamed(db, [posting]))(posting)
+  const named = {...posting, positionId: row.positionId}
+  return keepsPost(row, posting) ? row.positionId : (await positionsNamed(db, [named]))(named)
 }
 
 /** An official may keep the post he holds; a new one must be free from that day. */
@@ -157,7 +158,8 @@ async function fillingProblems(work: Work, row: OfficialRow, steps: Correction['
   const posting = steps.find(({kind}) => kind === 'posting')
   if (!posting || row.status === leftService) return []
   const {values, step} = posting
-  const isSame = values.positionNumber === row.positionNumber && values.personnelType === row.personnelType
+  const isSame =
+    kindAndNumber(values) === kindAndNumber(row) && [null, row.positionId].includes(await postOf(work, row, steps))
   return isSame ? [] : postProblems(work, {named: values, officialId: row.id, since: step.validFrom})
 }
 

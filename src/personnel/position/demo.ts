@@ -72,22 +72,24 @@ export async function positionsDemo(parts: Parts, caller: Caller): Promise<void>
   )
   const posts = [...known.values()]
   const models = posts.filter(({post}, at) => at % perVacancy === 0 && post.kind === 'ข้าราชการ')
+  const movers = people.filter(isMovable).slice(-moves).reverse()
+  // the posts they move to have their titles and units
+  models.splice(3, moves, ...movers.map((mover) => postOf(mover, 0)))
   const made = addMonths(parts.clock.today(), -14)
   const vacant = models.map(({post}, at) => ({post: {...post, number: `ว ${at + 1}`, since: made}}))
   await inWork(parts, caller, (work) => addPosts(work, [...posts, ...vacant]))
   const numbers = vacant.map(({post}) => post.number)
-  await moveSome(parts, caller, people, numbers.slice(3, 3 + moves))
+  await moveSome(parts, caller, movers, numbers.slice(3, 3 + moves))
   await freezeSome(parts, caller, numbers.slice(0, 3))
 }
 
+const isMovable = ({personnelType, status, positionLevel}: Holder) =>
+  personnelType === 'ข้าราชการ' && status === 'ปฏิบัติราชการ' && positionLevel === 'ชำนาญงาน'
+
 /** Moves some people to another post in their unit, which leaves their old one vacant from that day. */
 async function moveSome(parts: Parts, caller: Caller, people: readonly Holder[], numbers: readonly string[]) {
-  const movable = people.filter(
-    ({personnelType, status, positionLevel}) =>
-      personnelType === 'ข้าราชการ' && status === 'ปฏิบัติราชการ' && positionLevel === 'ชำนาญงาน',
-  )
   for (const [at, number] of numbers.entries()) {
-    const row = await visibleOfficial(parts.db, caller.ability, movable.at(-1 - at)?.id ?? '')
+    const row = await visibleOfficial(parts.db, caller.ability, people[at]?.id ?? '')
     if (!row) throw new Error('the example workbook has nobody who could move')
     const since = formatDay(addMonths(parts.clock.today(), -3 - 2 * at), 'th', 'numeric')
     const own = {positionNumber: number, postingManner: 'change', postingSince: since, nationalId: ''}

@@ -23,6 +23,7 @@ import {
   type PositionInput,
   positionRow,
 } from './position.ts'
+import {postsNumbered} from './position-link.store.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
 
 /** Adds posts whose first state begins on the same day, null if that is not known. @returns their ids */
@@ -39,9 +40,21 @@ export async function createPosition(
   {since, ...input}: PositionInput & {since: Day | null},
 ): Promise<string> {
   const wrong = [...(await unitProblems(work, input.unitId, null)), since && dayProblem(since, null, work.today)]
-  throwAny(wrong)
+  throwAny([...wrong, await numberProblem(work, input, null)])
   const [id] = await unlessTaken(addPositions(work, [positionRow(input, work.now)], since))
   return String(id)
+}
+
+/** The unique index knows a number in one writing only. A post may keep the number it has. */
+async function numberProblem(
+  {db}: Work,
+  {kind, department, number}: PositionInput,
+  stored: PositionTable | null,
+): Promise<Problem | null> {
+  if (stored?.number === number && stored.department === department) return null
+  const posts = await postsNumbered(db, [number])
+  const isTaken = posts.some((post) => post.id !== stored?.id && post.kind === kind && post.department === department)
+  return isTaken ? {field: 'number', message: {key: 'position.problem.numberTaken'}} : null
 }
 
 /** A post must belong to an open unit whose posts the person keeps. It may stay in its present unit. */
@@ -73,12 +86,13 @@ export async function changePosition(work: Work, id: string, change: PositionCha
   const row = await held(work, id, version)
   const wrong = [
     ...(await unitProblems(work, input.unitId, row.unitId)),
+    await numberProblem(work, change, row),
     kind === row.kind ? null : {field: 'kind', message: {key: 'position.problem.kindStays'}},
   ]
   const next = columnsOf({...input, frozen: row.frozen})
   const verb = manner === 'change' ? 'changed' : 'corrected'
   await write(work, row, next, {since: manner === 'change' ? since : null, reason, verb, wrong})
-  if (next.number !== row.number || next.ministry !== row.ministry) await linkHolders(work.db, [next.number])
+  await linkHolders(work.db, [next.number])
 }
 
 export const freezePosition = (work: Work, id: string, input: PositionFreeze) => setFrozen(work, id, 1, input)

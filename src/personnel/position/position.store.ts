@@ -11,6 +11,7 @@ import {leftService} from '../official/official-status.ts'
 import {type Holding, holdingsOf, type PostingSaid, type StatusSaid} from './occupancy.ts'
 import {columnsOf, positionAddress} from './position.ts'
 import {positionsNamed} from './position-link.store.ts'
+import {type Named, numberWritings} from './position-link.ts'
 import type {PositionStateTable, PositionTable} from './tables.ts'
 
 /** Whoever may read a post may read its events. */
@@ -80,45 +81,37 @@ export async function insertState(db: Writer, row: Post, recorded: Recorded & {r
 }
 
 /**
- * Links officials to posts that are new in the register, if their posting has the number. The postings stay otherwise
+ * Links officials to posts that are new in the register, if their posting names one. The postings stay otherwise
  * unchanged.
  */
 export async function linkHolders(db: Writer, numbers: string[]): Promise<void> {
-  await inBatches([...new Set(numbers)], async (batch) => {
-    const officials = await db
+  const officials: (Named & {id: string})[] = []
+  await inBatches([...new Set(numbers.flatMap(numberWritings))], async (batch) => {
+    const found = await db
       .selectFrom('official')
-      .select(['id', 'personnelType', 'positionNumber', 'unitId'])
+      .select(['id', 'personnelType', 'positionNumber', 'positionTitle', 'unitId', 'status'])
       .where('positionNumber', 'in', batch)
       .where('positionId', 'is', null)
       .execute()
-    const postOf = await positionsNamed(db, officials)
-    const found = Map.groupBy(
-      officials.flatMap((official) => {
-        const positionId = postOf(official)
-        return positionId === null ? [] : [{id: official.id, positionId}]
-      }),
-      ({positionId}) => positionId,
-    )
-    for (const [positionId, holders] of found)
-      await link(
-        db,
-        positionId,
-        holders.map(({id}) => id),
-      )
+    officials.push(...found)
   })
+  const postOf = await positionsNamed(db, officials)
+  for (const official of officials) await link(db, official, postOf)
 }
 
-async function link(db: Writer, positionId: string, officialIds: string[]): Promise<void> {
-  await db.updateTable('official').set({positionId}).where('id', 'in', officialIds).execute()
-  await db
-    .updateTable('officialPosting')
-    .set({positionId})
-    .where('officialId', 'in', officialIds)
+/** His earlier postings are linked as far as they name the same post. */
+async function link(db: Writer, official: Named & {id: string}, postOf: (one: Named) => string | null): Promise<void> {
+  const positionId = postOf(official)
+  if (positionId === null) return
+  await db.updateTable('official').set({positionId}).where('id', '=', official.id).execute()
+  const postings = await db
+    .selectFrom('officialPosting')
+    .select(['id', 'positionNumber', 'positionTitle', 'unitId'])
+    .where('officialId', '=', official.id)
     .where('positionId', 'is', null)
-    .where('positionNumber', '=', (number) =>
-      number.selectFrom('position').select('position.number').where('position.id', '=', positionId),
-    )
     .execute()
+  const ids = postings.filter((posting) => postOf({...official, ...posting}) === positionId).map(({id}) => id)
+  if (ids.length > 0) await db.updateTable('officialPosting').set({positionId}).where('id', 'in', ids).execute()
 }
 
 /** The past, present and future holders of each of these posts, earliest first. */

@@ -112,9 +112,12 @@ export const columnsOf = (row: PositionColumns): PositionColumns => ({
   frozen: row.frozen,
 })
 
+export const numberOrder = (number: string): string =>
+  sortKey(arabicDigits(number).replace(/\d+/g, (digits) => digits.padStart(12, '0')))
+
 /** The sort keys: numbers as people count (2 before 10), titles in the order of a Thai dictionary. */
 export const derivedOf = ({number, title}: Pick<PositionColumns, 'number' | 'title'>) => ({
-  numberKey: sortKey(arabicDigits(number).replace(/\d+/g, (digits) => digits.padStart(12, '0'))),
+  numberKey: numberOrder(number),
   sortKey: sortKey(title, number),
   searchText: searchText(title, number).slice(0, 255),
 })

@@ -1,5 +1,5 @@
 // Checks whether the numbered post of a posting can be filled: it must not be abolished, frozen or occupied.
-import type {Reader, Writer} from '../../platform/db/database.ts'
+import type {Writer} from '../../platform/db/database.ts'
 import {lockRow} from '../../platform/db/dialect.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
@@ -7,18 +7,21 @@ import {fullName} from '../../platform/thai/person-name.ts'
 import type {Work} from '../../platform/work.ts'
 import {type Holding, holds} from './occupancy.ts'
 import {holdingsOfPositions, officialsNamed} from './position.store.ts'
-import {type Named, positionsNamed} from './position-link.store.ts'
+import {candidatesFor, postMeant} from './position-link.store.ts'
+import type {Named} from './position-link.ts'
 
 type Filling = {named: Named; officialId: string | null; since: Day | null}
 
 /**
- * The problems, at the field `positionNumber`. None if no post has the number, because the register of posts may be
- * incomplete.
+ * The problems, at the field `positionNumber`. None if no post of the department has the number, because the register
+ * of posts may be incomplete. Another title does not make a held or frozen number free.
  */
 export async function postProblems(work: Work, {named, officialId, since}: Filling): Promise<Problem[]> {
   if (named.positionNumber === null) return []
-  const id = (await positionsNamed(work.db, [named]))(named)
-  if (id === null) return (await isAbolished(work.db, named)) ? [problem('abolished')] : []
+  const found = (await candidatesFor(work.db, [named]))(named)
+  const id = (postMeant(found, named.positionTitle) ?? postMeant(found, null))?.id
+  // with several posts of this number, it is unclear which one is meant
+  if (id === undefined) return found.own.length === 1 ? [problem('abolished')] : []
   const post = await held(work.db, id)
   if (post.frozen === 1) return [problem('frozen')]
   const holdings = (await holdingsOfPositions(work.db, [id])).get(id) ?? []
@@ -44,14 +47,3 @@ const meets = (each: Holding, since: Day | null, today: Day): boolean =>
 /** Locks the post, so that two people cannot fill it at the same time. */
 const held = (db: Writer, id: string) =>
   lockRow(db, db.selectFrom('position').select(['id', 'frozen']).where('id', '=', id)).executeTakeFirstOrThrow()
-
-const isAbolished = async (db: Reader, {personnelType, positionNumber}: Named): Promise<boolean> => {
-  const found = await db
-    .selectFrom('position')
-    .select('id')
-    .where('number', '=', positionNumber ?? '')
-    .where('kind', '=', personnelType)
-    .execute()
-  // with several posts of this number, it is unclear which one is meant
-  return found.length === 1
-}

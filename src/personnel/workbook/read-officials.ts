@@ -49,14 +49,13 @@ export function readEachOfficial(sheet: Sheet, {units, today}: ReadingOptions, t
   const rows = officialRows(sheet, context, warnings)
   const ids = rows.map(({cells}) => readIdCell(cells[places.get('nationalId')!] ?? null))
   const repeated = repeatedIds(rows, ids)
-  const posts = new Map<string, number>()
   for (const [at, row] of rows.entries()) {
     const outcome = readRow(row, ids[at]!, context)
     const others = repeated.get(idOf(ids[at]!))
     const all = others ? [repeatedId(row, others, context), ...outcome.problems] : outcome.problems
     if (outcome.read && all.length === 0) {
       taker.good(outcome.read)
-      warnings.push(...outcome.warnings, ...sharedPost(outcome.read, posts))
+      warnings.push(...outcome.warnings)
     } else taker.refused({row: row.row, cells: texts.map((_text, place) => textOf(row.cells[place])), problems: all})
   }
   return {...frame, read: rows.length}
@@ -104,17 +103,4 @@ function repeatedId({row, cells}: Row, rows: readonly number[], {places}: RowCon
     problem: message('id.repeated', {rows: others}),
     hint: message('id.keepOne'),
   }
-}
-
-/**
- * Warns of two officials in the same post. That may be right for a while, such as during a secondment, but a person
- * should check it.
- */
-function sharedPost({row, official}: RowRead, posts: Map<string, number>): ReadingWarning[] {
-  const number = official.positionNumber
-  if (number === null) return []
-  const first = posts.get(number)
-  if (first === undefined) posts.set(number, row)
-  if (first === undefined) return []
-  return [{row, column: headingOf('positionNumber'), problem: message('positionNumber.shared', {number, row: first})}]
 }

@@ -73,15 +73,6 @@ test('two rows with one id are both refused, however it is written, also when on
   )
 })
 
-test('two officials in one post number are taken over, with a warning at the second', (t) => {
-  const {rows, warnings} = readSheetOf({เลขที่ตำแหน่ง: '77'}, {เลขที่ตำแหน่ง: 77})
-  t.is(rows.length, 2)
-  t.like(warnings, [
-    {row: 3, column: 'เลขที่ตำแหน่ง', problem: {key: 'workbook.positionNumber.shared', values: {number: '77', row: 2}}},
-  ])
-  t.is(readSheetOf({เลขที่ตำแหน่ง: '77'}, {เลขที่ตำแหน่ง: '77', เงินเดือน: 'x'}).warnings.length, 0)
-})
-
 test('an error value, a formula without a result and a date that is no day refuse their cell', (t) => {
   const cells: [Cell, string][] = [
     [{bad: 'error', text: '#N/A'}, 'workbook.cell.error'],

@@ -18,8 +18,8 @@ import {actingPanel} from '../../order/acting/acting.panel.ts'
 import {type OrderKnown, ordersKnown, ordersPanel} from '../../order/list/list.official.ts'
 import {ownRequests} from '../../owner/own-requests.ts'
 import {officialPost} from '../../position/official-post.ts'
+import {isPostShared} from '../../position/shared-post.store.ts'
 import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
-import {postHolders} from '../official-batch.store.ts'
 import {type DatedRows, fileRowsOf} from '../official-file.store.ts'
 import {type OfficialRow, readableNationalId} from '../official-row.ts'
 
@@ -95,15 +95,9 @@ export async function readOfficialFile(
       ...certificatesPanel(said.certificates, caller, row, lang),
       ...(await panelsOf(parts, caller, {subject: 'Official', id: row.id}, lang)),
     ],
-    postShared: keeps && (await isPostShared(parts, row)),
+    postShared: keeps && (await isPostShared(parts.db, row)),
     maskedId: may('nationalId') ? maskedIdOf(parts, row) : null,
   }
-}
-
-async function isPostShared({db}: Parts, {positionNumber, nationalIdIndex}: OfficialRow): Promise<boolean> {
-  if (positionNumber === null) return false
-  const holders = await postHolders(db, [positionNumber])
-  return holders.some((holder) => holder.nationalIdIndex !== nationalIdIndex)
 }
 
 /** Null if the id cannot be decrypted. */

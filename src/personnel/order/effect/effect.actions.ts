@@ -54,7 +54,7 @@ export async function applyOrder(work: Work, id: string): Promise<void> {
   )
   const problems = await problemsOfLines(work.db, order, named, officials)
   if (problems.length > 0) throw new HeldUp(problems)
-  const lines = await withPosts(work.db, named, officials)
+  const lines = await withPosts(work.db, named, officials, {final: true})
   await write(work, order, lines, officials)
   const leaving = lines.filter(({action}) => leaves(action)).map(({officialId}) => officialId)
   await endOfOfficials(work, leaving, order.effectiveOn)

@@ -3,28 +3,38 @@ import {inBatches} from '../../../platform/db/batches.ts'
 import type {Reader} from '../../../platform/db/database.ts'
 import type {Message} from '../../../platform/refusal.ts'
 import type {Day} from '../../../platform/thai/day.ts'
+import {numberKey} from '../../../platform/thai/digits.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import {holdingsOfPositions} from '../../position/position.store.ts'
 import {positionsNamed} from '../../position/position-link.store.ts'
+import {numberWritings} from '../../position/position-link.ts'
 import {officialsByIds} from '../order.store.ts'
 import {emptiesPost, kindsOfAction} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /**
- * Adds to each line the post it names. Looked up again each time, because the post may have been created since. If no
- * post or several posts have the number, only the number is kept. Somebody who is seconded keeps his own post.
+ * Adds to each line the post it names. Looked up again each time, because the post may have been created since. Unless
+ * one post of the department has the number and the title, only the number is kept. Somebody who is seconded keeps his
+ * own post. `final`: the lines are no longer filled in from their posts, so one without a title leaves him his own.
  */
 export async function withPosts(
   db: Reader,
   lines: readonly OrderLineTable[],
   rows: ReadonlyMap<string, OfficialRow>,
+  {final = false} = {},
 ): Promise<OrderLineTable[]> {
   const named = (line: OrderLineTable) => {
     const row = rows.get(line.officialId)
     if (!row || line.toPositionNumber === null || !fillsPost(line)) return null
     const {personnelType, unitId} = row
-    return {personnelType, positionNumber: line.toPositionNumber, unitId: line.toUnitId ?? unitId}
+    return {
+      personnelType,
+      positionNumber: line.toPositionNumber,
+      positionTitle: line.toPositionTitle ?? (final ? row.positionTitle : null),
+      positionId: line.toUnitId === null ? row.positionId : null,
+      unitId: line.toUnitId ?? unitId,
+    }
   }
   const asked = lines.flatMap((line) => named(line) ?? [])
   if (asked.length === 0) return [...lines]
@@ -63,10 +73,12 @@ export async function postProblems(
   named: readonly OrderLineTable[],
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<Map<string, Message[]>> {
-  const lines = await withPosts(db, named, people)
+  // another title does not make a held or frozen number free
+  const untitled = (await withPosts(db, named, people)).map((line) => ({...line, toPositionTitle: null}))
+  const lines = await withPosts(db, untitled, people)
   const repeated = repeatedIn(lines)
   const held = await unfilled(db, lines, order.effectiveOn)
-  const numbers = [...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []))]
+  const numbers = [...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []).flatMap(numberWritings))]
   const given = await postsGivenOn(db, order.id, numbers, order.effectiveOn)
   return new Map(
     lines.map((line) => {
@@ -125,7 +137,7 @@ const postKey = ({
   toPositionNumber,
   toUnitId,
 }: Pick<OrderLineTable, 'toPositionId' | 'toPositionNumber' | 'toUnitId'>): string =>
-  toPositionId ?? `${toPositionNumber} ${toUnitId}`
+  toPositionId ?? `${numberKey(toPositionNumber ?? '')} ${toUnitId}`
 
 type Post = {
   id: string

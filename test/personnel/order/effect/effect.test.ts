@@ -7,6 +7,7 @@ import {applyOrders, HeldUp} from '../../../../src/personnel/order/effect/effect
 import {addLine} from '../../../../src/personnel/order/line/line.actions.ts'
 import type {NewLine} from '../../../../src/personnel/order/line/line.ts'
 import {enforceRecorded} from '../../../../src/personnel/order/order.actions.ts'
+import {numberOrder} from '../../../../src/personnel/position/position.ts'
 import {clockOn} from '../../../../src/platform/clock.ts'
 import {newId} from '../../../../src/platform/ids.ts'
 import type {JobRun} from '../../../../src/platform/jobs/index.ts'
@@ -234,7 +235,7 @@ const postNumbered = async (parts: Parts, number: string, unitId: string, more: 
     registerKeeper: null,
     payer: null,
     frozen: 0,
-    numberKey: number,
+    numberKey: numberOrder(number),
     sortKey: number,
     searchText: number,
     abolishedOn: null,
@@ -246,10 +247,10 @@ const postNumbered = async (parts: Parts, number: string, unitId: string, more: 
   return post.id
 }
 
-test('who is transferred holds the post that the order names, of its unit and title', async (t) => {
+test('who is transferred holds the post that the order names, with its title', async (t) => {
   const {parts, official, other, order, night} = await house(t)
   const postId = await postNumbered(parts, '901', other)
-  await order(head({kind: 'relocate'}), line(official.id, {toPositionNumber: '901'}))
+  await order(head({kind: 'relocate'}), line(official.id, {toPositionNumber: '901', toUnitId: other}))
   await night()
   t.like(await rowOf(parts, official.id), {
     positionId: postId,
@@ -265,11 +266,26 @@ test('a number that no post bears stays a number until a post bears it', async (
   const {parts, official, other, order, night} = await house(t)
   await order(
     head({kind: 'relocate', effectiveOn: '2027-02-01'}),
-    line(official.id, {toPositionNumber: '902', toUnitId: other}),
+    line(official.id, {toPositionNumber: '902', toUnitId: other, toPositionTitle: 'นักจัดการงานทั่วไป'}),
   )
   const postId = await postNumbered(parts, '902', other)
   await night('2027-02-01')
   t.is((await rowOf(parts, official.id)).positionId, postId)
+})
+
+test('an order gives nobody the post of another ministry or of another title', async (t) => {
+  const {parts, official, other, unitId, order, night} = await house(t)
+  const second = await officialIn(parts, 2, unitId)
+  await postNumbered(parts, '906', other)
+  await order(
+    head({kind: 'relocate', effectiveOn: '2027-02-01'}),
+    line(official.id, {toPositionNumber: '906', toUnitId: unitId}),
+    line(second.id, {toPositionNumber: '907', toUnitId: other}),
+  )
+  await postNumbered(parts, '907', other)
+  await night('2027-02-01')
+  t.like(await rowOf(parts, official.id), {positionNumber: '906', positionId: null})
+  t.like(await rowOf(parts, second.id), {positionNumber: '907', positionId: null})
 })
 
 test('a post is filled by one alone: its holder leaves it first, by the same order or one in force, and none is frozen', async (t) => {
@@ -278,7 +294,7 @@ test('a post is filled by one alone: its holder leaves it first, by the same ord
   await postNumbered(parts, '904', other, {frozen: 1})
   const second = await officialIn(parts, 2, unitId)
   const third = await officialIn(parts, 3, unitId)
-  const to = (number: string) => ({toPositionNumber: number})
+  const to = (number: string) => ({toPositionNumber: number, toUnitId: other})
   await order(head({kind: 'relocate'}), line(official.id, to('903')))
   await night()
   const day = {kind: 'relocate' as const, effectiveOn: '2027-02-01'}
