@@ -25,7 +25,7 @@ const errors: Record<number, string> = {
 }
 /** Hidden rows and columns come only with `cellStyles`. */
 const options = {dense: true, cellNF: true, cellStyles: true, cellText: false, cellHTML: false, cellFormula: false}
-const inflation = 8
+const inflation = 4
 
 /** Only for a thread of its own: the library holds all in memory, and keeps one file's formats for the next. */
 export async function binarySheets(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {

@@ -6,7 +6,7 @@ const megabyte = 1024 * 1024
 export const limits = {
   fileBytes: 64 * megabyte,
   /** `.xls` and `.xlsb`, which are held in memory whole. */
-  binaryBytes: 16 * megabyte,
+  binaryBytes: 8 * megabyte,
   /** A damaged one may keep the library busy for ever. */
   binaryMs: 60_000,
   inflatedBytes: 500 * megabyte,

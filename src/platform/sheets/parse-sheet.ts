@@ -24,7 +24,9 @@ async function readBinary(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
   try {
     return await sheetsFromThread(new URL('./binary-workbook.worker.ts', import.meta.url), {bytes, most}, most.binaryMs)
   } catch (error) {
-    throw error instanceof Refusal && error.told.key === 'sheet.memory' ? unreadBinary() : error
+    throw error instanceof Refusal && ['sheet.memory', 'sheet.inflatesTooFar'].includes(error.told.key)
+      ? unreadBinary()
+      : error
   }
 }
 

@@ -53,7 +53,7 @@ test('too many sheets are refused, and so is a row that no spreadsheet has', asy
   await t.throwsAsync(parse({sheets: [{rows}, {rows}]}, {sheets: 1}), {message: /tooManySheets/})
   await t.throwsAsync(parse({sheets: [{rows: '<row r="1048577"><c><v>1</v></c></row>'}]}), {message: /corrupt/})
   const {key, values} = limitsSaid(5000)
-  t.regex(translator('en')(key, values), /64 MB.*16 MB.*5,000 rows.*200 columns.*200 sheets/)
+  t.regex(translator('en')(key, values), /64 MB.*8 MB.*5,000 rows.*200 columns.*200 sheets/)
 })
 
 test('the rows of a large file are counted before a cell is read, and empty ones never', async (t) => {

@@ -58,7 +58,7 @@ test('a binary workbook that is too large, too slow or cut off is refused', asyn
   await t.throwsAsync(parseSheets(file, {...limits, binaryBytes: 100}), {message: /binaryTooLarge/})
   await t.throwsAsync(parseSheets(file, {...limits, binaryMs: 1}), {message: /binaryUnread/})
   await t.throwsAsync(parseSheets(file.subarray(0, -3000)), {message: /binaryUnread/})
-  await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...limits, inflatedBytes: 100}), {message: /inflatesTooFar/})
+  await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...limits, inflatedBytes: 100}), {message: /binaryUnread/})
 })
 
 const cell = (attributes: string, text: string) =>
