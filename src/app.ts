@@ -6,11 +6,10 @@ import {failures} from './platform/http/failures.ts'
 import {health} from './platform/http/health.ts'
 import {begin, logged} from './platform/http/request.ts'
 import {onlyHere, sameOrigin, securityHeaders} from './platform/http/security.ts'
+import {uploadMegabytes} from './platform/http/sent.ts'
 import {pages, publicRoutesOf} from './platform/http/slice-routes.ts'
 import {signedIn, whoAsks} from './platform/identity/who.ts'
 import type {Parts} from './platform/slice.ts'
-
-const uploadMegabytes = 64
 
 /** The whole application: what happens to a request, from top to bottom. */
 export function createApp(parts: Parts): Koa<State> {

@@ -36,6 +36,24 @@ const confirm = async (page: Page, label: string, submit: string) => {
   await page.getByRole('button', {name: submit}).click()
 }
 
+test.serial('a file that is too large is refused at its field before it is sent', async (t) => {
+  const page = await house().holding(cookie)
+  await page.goto('/personnel/imports')
+  const choose = (bytes: number) =>
+    page.evaluate(`{
+      const chosen = new DataTransfer()
+      chosen.items.add(new File([new Uint8Array(${bytes})], 'a.xlsx'))
+      const input = document.querySelector('[type=file]')
+      input.files = chosen.files
+      input.dispatchEvent(new Event('change', {bubbles: true}))
+      input.form.noValidate || input.form.checkValidity()
+    }`)
+  t.false(await choose(64 * 1024 * 1024 + 1))
+  t.regex(await page.locator('.field-error').innerText(), /64 MB/)
+  t.true(await choose(10))
+  t.is(await page.locator('.field-error').count(), 0)
+})
+
 test.serial('HR sends the workbook of the office, sees what it would do, and has it done', async (t) => {
   const page = await house().holding(cookie, {refusals: 'expected'})
   await page.goto('/personnel/officials')

@@ -68,6 +68,24 @@ function send(form) {
   request.send(new FormData(form))
 }
 
+// A file that is too large is refused as soon as it is chosen; the browser sends no form with an invalid field.
+document.addEventListener('change', ({target: input}) => {
+  if (!input.matches('[data-most-bytes]')) return
+  const isOver = [...input.files].some(({size}) => size > Number(input.dataset.mostBytes))
+  const field = input.closest('.field')
+  const id = `${input.id}-error`
+  input.setCustomValidity(isOver ? input.dataset.tooLarge : '')
+  input.setAttribute('aria-invalid', isOver)
+  field.classList.toggle('has-error', isOver)
+  document.getElementById(id)?.remove()
+  const error = {id, className: 'field-error', role: 'alert', textContent: input.dataset.tooLarge}
+  if (isOver) field.append(Object.assign(document.createElement('p'), error))
+  input.setAttribute(
+    'aria-describedby',
+    [`${input.id}-help`, id].filter((each) => document.getElementById(each)).join(' '),
+  )
+})
+
 document.addEventListener('submit', (event) => {
   const form = event.target
   const chosen = [...form.querySelectorAll('input[type="file"]')].some(({files}) => files.length > 0)

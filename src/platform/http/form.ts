@@ -1,6 +1,7 @@
 // The view model of a form: each field with its label, what the person typed, and what is wrong with it.
 import type {Translate} from '../messages/index.ts'
 import type {Problem} from '../refusal.ts'
+import {uploadMegabytes} from './sent.ts'
 
 export type FieldKind =
   | 'text'
@@ -85,6 +86,13 @@ function optionsOf(field: FieldDefinition, chosen: readonly string[]) {
 const blankOf = ({kind, blank}: FieldDefinition, t: Translate) =>
   kind === 'select' && blank !== null ? t(blank ?? 'form.choose') : null
 
+/** Lets the browser refuse a file before it is sent, in the words that the server would use. */
+const limitOf = ({kind}: FieldDefinition, t: Translate) =>
+  kind === 'file' && {
+    mostBytes: uploadMegabytes * 1024 * 1024,
+    tooLarge: t('refusal.tooLarge', {megabytes: uploadMegabytes}),
+  }
+
 function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: Problem | undefined, t: Translate) {
   const id = idOf(field.name)
   const chosen = typed === null || typed === undefined ? [] : typeof typed === 'string' ? [typed] : typed
@@ -111,6 +119,7 @@ function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: 
     rows: field.rows ?? 4,
     autocomplete: field.autocomplete ?? null,
     accept: field.accept ?? null,
+    ...limitOf(field, t),
     multiple: field.multiple ?? false,
     suggestions: field.suggestions ?? [],
   }

@@ -29,6 +29,8 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
       reject(refusal)
     }
     const parser = parserOf(ctx, megabytes, stop)
+    // a form may hold several files, so its length tells only when it is more than all of them may have
+    if (ctx.request.length > (mostFiles + 1) * megabytes * 1024 * 1024) return stop(tooLarge(megabytes))
     parser.on('field', (name, value, _nameCut, valueCut) => (valueCut ? stop(tooLarge(1)) : add(fields, name, value)))
     parser.on('file', (field, stream, name) => {
       if (name && ++files > mostFiles) {

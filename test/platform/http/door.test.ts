@@ -1,3 +1,5 @@
+import {once} from 'node:events'
+import {request} from 'node:http'
 import test from 'ava'
 import {senderOf} from '../../../src/platform/http/request.ts'
 import {add} from '../../../src/platform/http/sent.ts'
@@ -40,6 +42,19 @@ test('only GET and POST are understood', async (t) => {
     headers: {origin: client.url, accept: 'application/json'},
   })
   t.is(response.status, 400)
+})
+
+test('a form that announces more than all its files may have is refused before it arrives', async (t) => {
+  const parts = await testParts(t)
+  const {url} = await serve(t, parts)
+  const {cookie} = await person(parts)
+  const headers = {origin: url, cookie, 'content-type': 'multipart/form-data; boundary=x', 'content-length': 2e9}
+  const sending = request(`${url}/personnel/imports`, {method: 'POST', headers})
+  sending.write('--x')
+  const [answer] = await once(sending, 'response')
+  await once(answer.resume(), 'end')
+  sending.destroy()
+  t.is(answer.statusCode, 413)
 })
 
 test('files are read only from somebody signed in, and a body only up to its limit', async (t) => {
