@@ -42,6 +42,11 @@ onceOf(test)('what the first released version stored opens whole', async (t) => 
   await confirmTables(db)
   const parts = partsOn(db, {keys})
   await runJobs(parts)
+  const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
+  t.deepEqual(
+    renewals.map(({state}) => state),
+    ['done', 'done'],
+  )
   const after = await counted()
   t.deepEqual(
     tables.filter((name) => (after[name] ?? 0) < (before[name] ?? 0)),

@@ -78,6 +78,7 @@ export const audit: Slice = {
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}],
   jobs: {
+    'audit.renew-keys': later(async () => (await import('./renew-keys.ts')).renewAuditKeys),
     [exportFindingsJob]: exportJob(later(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
   },
   judged: [judgedAuditor, judgedAuditUnit, judgedCharter, judgedPlan, judgedEngagement, judgedFinding],

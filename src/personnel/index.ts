@@ -93,6 +93,7 @@ export const personnel: Slice = {
     [importJobs.reverse]: importJob('reverse'),
     [importJobs.forget]: importJob('forget'),
     [exportOfficialsJob]: exportJob(later(async () => (await import('./official/list/list.export.ts')).officialsSheet)),
+    'personnel.renew-keys': later(async () => (await import('./renew-keys.ts')).renewPersonnelKeys),
     'personnel.take-effect': later(async () => (await import('./official/forthcoming/index.ts')).takeEffectNightly),
     [applyPositionsJob]: later(async () => (await import('./position/position-import.actions.ts')).applyPositions),
     [applyOrdersJob]: later(async () => (await import('./order/effect/effect.actions.ts')).applyOrders),

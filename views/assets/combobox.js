@@ -1,6 +1,5 @@
 // A long select gets a box to search in; the select itself stays in the form and keeps the value.
 const mostShown = 50
-const plain = (text) => text.normalize('NFC').toLowerCase().replaceAll(/\s+/g, ' ').trim()
 
 function element(name, attributes, properties = {}) {
   const made = Object.assign(document.createElement(name), properties)
@@ -54,7 +53,7 @@ function mark(box, at) {
 }
 
 function show(box, sought) {
-  const options = [...box.select.options].filter(({value, text}) => value !== '' && plain(text).includes(sought))
+  const options = [...box.select.options].filter(({value, text}) => value !== '' && hasSought(text, sought))
   box.shown = options.slice(0, mostShown)
   box.list.replaceChildren(
     ...box.shown.map(({text}, index) =>
@@ -80,11 +79,11 @@ function choose(box, option) {
 }
 
 function leave(box) {
-  const typed = plain(box.input.value)
+  const typed = searchKey(box.input.value)
   const options = [...box.select.options]
   choose(
     box,
-    options.find(({text, value}) => (typed === '' ? value === '' : plain(text) === typed)),
+    options.find(({text, value}) => (typed === '' ? value === '' : searchKey(text) === typed)),
   )
 }
 
@@ -111,7 +110,7 @@ function enhance(select) {
   select.hidden = true
   frame.append(box.input, box.list, select)
   box.input.value = chosenText(box)
-  box.input.addEventListener('input', () => show(box, plain(box.input.value)))
+  box.input.addEventListener('input', () => show(box, box.input.value.trim()))
   box.input.addEventListener('click', () => show(box, ''))
   box.input.addEventListener('blur', () => leave(box))
   box.input.addEventListener('keydown', (event) => keyed(event, box))

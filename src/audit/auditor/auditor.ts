@@ -3,7 +3,7 @@
 import {z} from 'zod'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {choice, optionalText, optionalThaiDate, requiredText, thaiDate} from '../../platform/http/fields.ts'
-import {arabicDigits} from '../../platform/thai/digits.ts'
+import {plainNumber} from '../../platform/thai/digits.ts'
 import type {AuditorDutyTable} from '../tables.ts'
 
 /** Duties that an auditor may not have (internal audit rule of the Ministry of Finance). */
@@ -41,7 +41,7 @@ const hours = z
   .string()
   .nullish()
   .transform((typed, context) => {
-    const text = arabicDigits(typed ?? '').trim()
+    const text = plainNumber(typed ?? '')
     const refuse = (message: string) => {
       context.addIssue({code: 'custom', message})
       return z.NEVER

@@ -7,6 +7,7 @@ import {byIndex, isServer, partOf} from '../../platform/db/dialect.ts'
 import {askPlainly} from '../../platform/db/kept-query.ts'
 import {askTexts, keptTextsQuery, type Shown, textsQuery} from '../../platform/db/texts.ts'
 import {keptWhile} from '../../platform/kept.ts'
+import {writingsOf} from '../../platform/thai/search-key.ts'
 import type {AuditableTable} from '../tables.ts'
 import type {UniverseFilter, UniversePlace} from './auditable.ts'
 
@@ -29,9 +30,14 @@ export function asked(filter: UniverseFilter, unitId: string, bounds: {highFrom:
   if (kind) conditions.push(['kind = ?', kind])
   if (source) conditions.push(['budget_source = ?', source])
   if (level) conditions.push(levelled(level, bounds))
-  if (text) conditions.push(["name like ? escape '!'", partOf(text)])
+  if (text) conditions.push(namedWith(writingsOf(text)))
   return {unitId, conditions}
 }
+
+const namedWith = (parts: string[]): Condition => [
+  `(${parts.map(() => "name like ? escape '!'").join(' or ')})`,
+  ...parts.map(partOf),
+]
 
 function levelled(
   level: NonNullable<UniverseFilter['level']>,

@@ -2,6 +2,7 @@ import {type Called, officialsCalled, provinceOfUnit} from '../../personnel/inde
 import {newId} from '../../platform/ids.ts'
 import {conflict, invalid, invalidField, notFound, type Problem} from '../../platform/refusal.ts'
 import type {Concerned} from '../../platform/slice.ts'
+import {numberKey} from '../../platform/thai/digits.ts'
 import {assertUnchanged} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {kindOn} from '../committee/committee-kind.ts'
@@ -57,7 +58,10 @@ async function readParties(work: Work, unitId: string, text: string | null): Pro
   const problems: Problem[] = []
   const rows = typed.map(({name, positionNumber}) => {
     const all: Called[] = called.get(name) ?? []
-    const meant = positionNumber === null ? all : all.filter((official) => official.positionNumber === positionNumber)
+    const meant =
+      positionNumber === null
+        ? all
+        : all.filter((official) => numberKey(official.positionNumber ?? '') === numberKey(positionNumber))
     if (meant.length > 1) {
       const posts = meant.map((official) => `${name} (${official.positionNumber ?? '-'})`).join(', ')
       problems.push({field: 'parties', message: {key: 'agenda.problem.severalCalled', values: {name, posts}}})

@@ -1,8 +1,8 @@
-import {type Expression, type SqlBool, sql} from 'kysely'
+import {sql} from 'kysely'
 import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
-import {joinedInOrder, partOf} from '../../platform/db/dialect.ts'
+import {joinedInOrder, matches} from '../../platform/db/dialect.ts'
 import {daysWith} from './search.store.ts'
 
 /** The number of resolutions on a page. One more is read to find out whether there is another page. */
@@ -14,7 +14,7 @@ export const resolutionsAtOnce = 50
  */
 export type Wanted = {committeeId?: string; kind?: string; day?: string; id?: string}
 
-/** `part`: the text searched for, as a pattern from `partOf`. `days`: the only days to be searched. */
+/** `part`: the text searched for. `days`: the only days to be searched. */
 type Question = Wanted & {part?: string; days?: string[]}
 
 function resolutions(db: Reader, ability: Ability, {committeeId, kind, day, id, part, days}: Question) {
@@ -32,8 +32,8 @@ function resolutions(db: Reader, ability: Ability, {committeeId, kind, day, id, 
   if (part !== undefined)
     query = query.where((where) =>
       where.or([
-        holds(where.ref('resolution.text'), part),
-        holds(where.ref('agendaItem.title'), part),
+        matches(where.ref('resolution.text'), part),
+        matches(where.ref('agendaItem.title'), part),
         // only whoever keeps the resolution may search by the people it concerns
         where.and([
           visible(ability, 'keep', 'Resolution', 'resolution'),
@@ -42,7 +42,7 @@ function resolutions(db: Reader, ability: Ability, {committeeId, kind, day, id, 
               .selectFrom('itemParty')
               .select('itemParty.id')
               .whereRef('itemParty.itemId', '=', 'resolution.itemId')
-              .where((party) => holds(party.ref('itemParty.name'), part)),
+              .where((party) => matches(party.ref('itemParty.name'), part)),
           ),
         ]),
       ]),
@@ -57,8 +57,6 @@ function resolutions(db: Reader, ability: Ability, {committeeId, kind, day, id, 
     .limit(sql.lit(resolutionsAtOnce + 1))
     .execute()
 }
-
-const holds = (column: Expression<string>, part: string) => sql<SqlBool>`${column} like ${part} escape '!'`
 
 /**
  * How many days are searched at a time. A frequent word is soon found on the latest days, and a rare one is on few
@@ -78,7 +76,7 @@ export async function visibleResolutions(
   for (let at = 0, lot = 0; at < days.length && found.length <= resolutionsAtOnce; lot++) {
     const size = lots[lot] ?? 2048
     const some = days.slice(at, at + size)
-    found.push(...(await resolutions(db, ability, {...wanted, part: partOf(text), days: some})))
+    found.push(...(await resolutions(db, ability, {...wanted, part: text, days: some})))
     at += size
   }
   return found.slice(0, resolutionsAtOnce + 1)

@@ -3,6 +3,7 @@
 import type {Reader, Writer} from '../../platform/db/database.ts'
 import {shelvesIn} from '../../platform/db/shelved.ts'
 import {type Day, dayNumber, numberedDay} from '../../platform/thai/day.ts'
+import {writingsOf} from '../../platform/thai/search-key.ts'
 
 const shelves = shelvesIn('resolutionTrigram')
 
@@ -17,7 +18,11 @@ export async function shelveResolution(db: Writer, resolvedOn: Day, texts: reado
 
 /** Days up to `from` whose resolutions may contain this text, the latest first. */
 export async function daysWith(db: Reader, text: string, from: Day | null): Promise<Day[]> {
-  const found = await shelves.find(db, searched(text))
+  const found = new Set<number>()
+  for (const each of writingsOf(text)) for (const day of await shelves.find(db, searched(each))) found.add(day)
   const last = from === null ? Number.POSITIVE_INFINITY : dayNumber(from)
-  return [...found.filter((day) => day <= last)].reverse().map(numberedDay)
+  return [...found]
+    .filter((day) => day <= last)
+    .sort((a, b) => b - a)
+    .map(numberedDay)
 }

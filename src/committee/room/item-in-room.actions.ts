@@ -2,6 +2,7 @@ import {z} from 'zod'
 import {choice, optionalText} from '../../platform/http/fields.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
 import {conflict, invalid, notFound, type Problem} from '../../platform/refusal.ts'
+import {sameText} from '../../platform/thai/clean-text.ts'
 import type {Work} from '../../platform/work.ts'
 import {itemKept} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
@@ -71,7 +72,7 @@ export async function noteDiscussion(
   await assertUnconfirmed(work, meetingId)
   const item = await itemKept(work, meetingId, id, was === undefined ? version : null)
   if (item.discussion === discussion) return
-  if (was !== undefined && item.discussion !== was) throw conflict('room.problem.notesChanged')
+  if (was !== undefined && !sameText(item.discussion, was)) throw conflict('room.problem.notesChanged')
   if (item.openedAt === null) throw conflict('room.problem.itemNotOpen')
   await items.change(work, item, {discussion}, 'noted')
 }

@@ -4,6 +4,7 @@ import type {Reader} from '../../platform/db/database.ts'
 import {planJob} from '../../platform/jobs/index.ts'
 import {conflict, invalid, invalidField, notFound} from '../../platform/refusal.ts'
 import {addDays} from '../../platform/thai/day.ts'
+import {numberKey} from '../../platform/thai/digits.ts'
 import {assertUnchanged} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {assessorInRound, namesOf, sharesOfForm, visibleAppraisal} from '../appraisal/appraisal.store.ts'
@@ -24,7 +25,9 @@ async function officialMeant(db: Reader, unitId: string, typed: string): Promise
   const provinceId = await provinceOfUnit(db, unitId)
   const [, name = typed, number = null] = /^(.*?)\s*\((\S+)\)$/.exec(typed) ?? []
   const bearers = (provinceId && (await officialsCalled(db, provinceId, [name])).get(name)) || []
-  const meant = bearers.filter(({positionNumber}) => number === null || positionNumber === number)
+  const meant = bearers.filter(
+    ({positionNumber}) => number === null || numberKey(positionNumber ?? '') === numberKey(number),
+  )
   const [only, other] = meant
   if (!only) throw invalidField('assessor', 'appraisal.problem.nobody', {name})
   if (other) {

@@ -7,6 +7,7 @@ import type {Reader} from '../../platform/db/database.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
+import {writingsOf} from '../../platform/thai/search-key.ts'
 import type {OfficialTable} from '../tables.ts'
 import {fileSubject} from './official.ts'
 
@@ -89,7 +90,7 @@ export async function officialsCalled(
   provinceId: string,
   names: readonly string[],
 ): Promise<Map<string, Called[]>> {
-  const surnames = [...new Set(names.flatMap((name) => surnamesIn(cleanText(name))))]
+  const surnames = [...new Set(names.flatMap((name) => surnamesIn(cleanText(name))).flatMap(writingsOf))]
   if (surnames.length === 0) return new Map()
   const rows = await db
     .selectFrom('official')
@@ -100,7 +101,8 @@ export async function officialsCalled(
     .where('unit.provinceId', '=', provinceId)
     .orderBy('official.id')
     .execute()
-  const bears = (row: (typeof rows)[number], name: string) => fullName(row) === name || untitled(row) === name
+  const bears = (row: (typeof rows)[number], name: string) =>
+    [fullName(row), untitled(row)].map(cleanText).includes(name)
   return new Map(
     names.map((name) => [
       name,

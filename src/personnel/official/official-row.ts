@@ -44,7 +44,8 @@ type Derived = Pick<OfficialTable, 'sortKey' | 'searchText' | 'shelf' | 'retires
 /** The calculated columns. Staff of every kind retire by the rule for civil servants (RT-01). */
 export function derivedOf(official: OfficialValues, formerNames: string | null = null): Derived {
   const {firstName, surname, positionTitle, positionNumber, birthDate} = official
-  const sought = searchText(firstName, surname, positionTitle ?? '', positionNumber ?? '')
+  // the surname on both sides, so that the name is found in either order
+  const sought = searchText(surname, firstName, surname, positionTitle ?? '', positionNumber ?? '')
   // searched texts have no spaces, so what follows one is found only by those who may know former names
   const former = formerNames ? ` ${searchText(formerNames)}` : ''
   const key = sortKey(firstName, surname)

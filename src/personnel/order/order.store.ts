@@ -2,7 +2,7 @@ import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader, Writer} from '../../platform/db/database.ts'
-import {matches} from '../../platform/db/dialect.ts'
+import {contains} from '../../platform/db/dialect.ts'
 import {insertMany} from '../../platform/db/kept-insert.ts'
 import {noun} from '../../platform/noun.ts'
 import type {Day} from '../../platform/thai/day.ts'
@@ -184,7 +184,7 @@ export const linesAfter = (db: Reader, orderId: string, {text, after, limit}: Li
     .$if(text !== '', (query) =>
       query
         .innerJoin('official', 'official.id', 'personnelOrderLine.officialId')
-        .where(({ref}) => matches(ref('official.searchText'), text)),
+        .where(({ref}) => contains(ref('official.searchText'), text)),
     )
     .orderBy('place')
     .limit(limit)

@@ -1,6 +1,6 @@
 // An order (คำสั่ง) changes an official's post, pay or service.
 import {z} from 'zod'
-import {choice, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
+import {choice, optionalNumberText, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Message} from '../../platform/refusal.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
@@ -146,7 +146,7 @@ export const orderStep = z.object({version})
 export const issue = z.object({
   version,
   manner: choice(['next', 'reserved', 'back-filled']),
-  number: optionalText(6),
+  number: optionalNumberText(6),
   reason: optionalText(1000),
   orderedOn: thaiDate(),
   signedByName: requiredText(200),

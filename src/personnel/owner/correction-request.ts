@@ -1,5 +1,8 @@
 // A request for a correction: which part of his file an official means, and the values he says are right.
 import type {FormValues} from '../../platform/http/form.ts'
+import {cleanLines} from '../../platform/thai/clean-text.ts'
+import {arabicDigits} from '../../platform/thai/digits.ts'
+import {samePhone} from '../../platform/thai/phone.ts'
 import {answering} from '../asks.ts'
 import {entriesAddress} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
@@ -29,13 +32,14 @@ export const askableFields = [
 /** For each field, the present and the wanted value, as typed. */
 export type Asked = Record<string, {was: string; wanted: string}>
 
-const textOf = (value: FormValues[string]): string => (typeof value === 'string' ? value.trim() : '')
+const textOf = (value: FormValues[string]): string => (typeof value === 'string' ? cleanLines(value) : '')
 
 /** The fields in which the typed values differ from the present ones. */
 export function askedOf(fields: readonly string[], stood: FormValues, typed: FormValues): Asked | null {
   const differing = fields.flatMap((field) => {
     const [was, wanted] = [textOf(stood[field]), textOf(typed[field])]
-    return was === wanted || typed[field] === undefined ? [] : [[field, {was, wanted}] as const]
+    const isSame = field === 'phone' ? samePhone(was, wanted) : arabicDigits(was) === arabicDigits(wanted)
+    return isSame || typed[field] === undefined ? [] : [[field, {was, wanted}] as const]
   })
   return differing.length === 0 ? null : Object.fromEntries(differing)
 }

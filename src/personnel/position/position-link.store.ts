@@ -1,6 +1,8 @@
 // Finds the numbered posts that the position numbers of many officials mean.
 import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import {plainNumber} from '../../platform/thai/digits.ts'
+import {writingsOf} from '../../platform/thai/search-key.ts'
 
 /**
  * The parts of a posting that identify the post: the kind of staff, the number, and the unit where the official
@@ -13,7 +15,7 @@ export type Named = {personnelType: string; positionNumber: string | null; unitI
  * one in the ministry of the unit. Null if no post or several posts could be meant: it never guesses.
  */
 export async function positionsNamed(db: Reader, named: readonly Named[]): Promise<(one: Named) => string | null> {
-  const numbers = [...new Set(named.flatMap(({positionNumber}) => positionNumber ?? []))]
+  const numbers = [...new Set(named.flatMap(({positionNumber}) => positionNumber ?? []).flatMap(writingsOf))]
   const posts: {id: string; kind: string; number: string; ministry: string}[] = []
   await inBatches(numbers, async (batch) => {
     const found = await db
@@ -24,11 +26,11 @@ export async function positionsNamed(db: Reader, named: readonly Named[]): Promi
       .execute()
     posts.push(...found)
   })
-  const byNumber = Map.groupBy(posts, ({kind, number}) => `${kind} ${number}`)
+  const byNumber = Map.groupBy(posts, ({kind, number}) => `${kind} ${plainNumber(number)}`)
   const isDoubtful = [...byNumber.values()].some((same) => same.length > 1)
   const ministries = isDoubtful ? await ministriesOf(db, [...new Set(named.map(({unitId}) => unitId))]) : new Map()
   return ({personnelType, positionNumber, unitId}) => {
-    const same = byNumber.get(`${personnelType} ${positionNumber}`) ?? []
+    const same = byNumber.get(`${personnelType} ${plainNumber(positionNumber ?? '')}`) ?? []
     const meant = same.length > 1 ? same.filter(({ministry}) => ministry === ministries.get(unitId)) : same
     return meant.length === 1 ? (meant[0]?.id ?? null) : null
   }

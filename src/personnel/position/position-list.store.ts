@@ -2,7 +2,7 @@ import {type ExpressionBuilder, sql} from 'kysely'
 import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Database, Reader} from '../../platform/db/database.ts'
-import {matches} from '../../platform/db/dialect.ts'
+import {contains} from '../../platform/db/dialect.ts'
 import {inThaiOrder} from '../../platform/thai/in-thai-order.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import {leftService} from '../official/official-status.ts'
@@ -40,7 +40,7 @@ function asked(db: Reader, ability: Ability, {filter: {text, ministry, only}, un
   if (state === 'vacant' || state === 'frozen')
     query = query.where((where) => where.not(isHeld(where))).where('position.frozen', '=', state === 'frozen' ? 1 : 0)
   const sought = searchText(text)
-  return sought === '' ? query : query.where(({ref}) => matches(ref('position.searchText'), sought))
+  return sought === '' ? query : query.where(({ref}) => contains(ref('position.searchText'), sought))
 }
 
 /** In the chosen order, at most `limit` after a place. */

@@ -4,7 +4,7 @@ import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
-import {matches} from '../../platform/db/dialect.ts'
+import {contains} from '../../platform/db/dialect.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import {holds} from './occupancy.ts'
@@ -46,7 +46,7 @@ const allowed = (db: Reader, ability: Ability, action: string) =>
 /** Posts for which an ability allows an action, found by part of the title or number. Abolished posts are left out. */
 export const postsFound = (db: Reader, ability: Ability, action: string, text: string, limit: number) =>
   allowed(db, ability, action)
-    .where(({ref}) => matches(ref('position.searchText'), searchText(text)))
+    .where(({ref}) => contains(ref('position.searchText'), searchText(text)))
     .orderBy('position.sortKey')
     .orderBy('position.id')
     .limit(sql.lit(limit))

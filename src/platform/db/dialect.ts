@@ -19,6 +19,7 @@ import {hostIsAway, patiently} from './dialect-server-hosts.ts'
 
 export {patiently}
 
+import {writingsOf} from '../thai/search-key.ts'
 import {wholeTransactions} from './dialect-whole-transactions.ts'
 
 /** The program goes on only after finding that a row exists already. */
@@ -95,10 +96,17 @@ export const triggerAdvice = (error: unknown): string | null =>
     : null
 
 /** A condition that `column` contains `text`. The characters `%`, `_` and `!` have no special meaning in `text`. */
-export const matches = (column: Expression<unknown>, text: string) =>
+export const contains = (column: Expression<unknown>, text: string) =>
   sql<SqlBool>`${column} like ${partOf(text)} escape '!'`
 
-/** The value for the same condition in a handwritten statement: `column like ? escape '!'`. */
+/** The same for what somebody searches for in a column of plain text, in any of its writings. */
+export const matches = (column: Expression<unknown>, text: string) =>
+  sql<SqlBool>`(${sql.join(
+    writingsOf(text).map((each) => contains(column, each)),
+    sql` or `,
+  )})`
+
+/** The value for `contains` in a handwritten statement: `column like ? escape '!'`. */
 export const partOf = (text: string): string => `%${text.replace(/[!%_]/g, '!$&')}%`
 
 /** Inserts a row. If its `keys` already exist, sets `changes` on the existing row instead. */

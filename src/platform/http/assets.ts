@@ -51,11 +51,12 @@ function asset(name: string, body: Buffer): Asset {
 
 /**
  * The scripts of all pages as one module, each in a block of its own so that names cannot clash. `theme.js` alone runs
- * before the first paint.
+ * before the first paint, and `sought.js` is shared.
  */
 function script(names: readonly string[]): string {
-  const scripts = names.filter((name) => name.endsWith('.js') && name !== 'theme.js')
-  return scripts.map((name) => `{\n${readFileSync(new URL(name, ownDir), 'utf8')}}\n`).join('')
+  const scripts = names.filter((name) => name.endsWith('.js') && name !== 'theme.js' && name !== 'sought.js')
+  const read = (name: string) => readFileSync(new URL(name, ownDir), 'utf8')
+  return read('sought.js') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
 }
 
 type Collection = {byName: Map<string, Asset>; byPath: Map<string, Asset>}

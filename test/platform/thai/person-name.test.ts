@@ -29,8 +29,7 @@ test('tags, formulas, emoji and digits are refused, naming the character', (t) =
     สมชาย1: '1',
     สมชาย๑: '๑',
     'a;b': ';',
-    'ก\u202eข': 'U+202E',
-    'ก\nข': 'U+000A',
+    'ก\u0007ข': 'U+0007',
   }
   for (const [text, character] of Object.entries(refused)) {
     const problem = problemOf(readPersonName(text))

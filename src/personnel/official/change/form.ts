@@ -4,7 +4,10 @@ import {z} from 'zod'
 import {optionalChoice, optionalThaiDate, optionalWholeNumber} from '../../../platform/http/fields.ts'
 import {zodProblems} from '../../../platform/http/zod-problems.ts'
 import type {Message, Problem} from '../../../platform/refusal.ts'
+import {cleanText} from '../../../platform/thai/clean-text.ts'
 import type {Day} from '../../../platform/thai/day.ts'
+import {plainNumber} from '../../../platform/thai/digits.ts'
+import {readPhone} from '../../../platform/thai/phone.ts'
 import {readCivilPosition} from '../../workbook/civil-position.ts'
 import type {ColumnField} from '../../workbook/columns.ts'
 import {isEmpty, type ReadCell, readOptionalText} from '../../workbook/read-cell.ts'
@@ -89,6 +92,8 @@ export function readOfficialForm(body: Body, today: Day, isNew: boolean): FormRe
     email: take('email', readEmailCell(cell('email'))),
     status: take('status', readStatusCell(cell('status'))),
   }
+  values.phone &&= readPhone(values.phone)
+  values.positionNumber &&= plainNumber(values.positionNumber)
   if (values.unitId === '') cells.problems.push({field: 'unitId', message: {key: 'form.choiceRequired'}})
   const rest = readCircumstances(body, values, today)
   return {values: {...values, ...rest.values} as FormRead, problems: [...cells.problems, ...rest.problems]}
@@ -96,7 +101,7 @@ export function readOfficialForm(body: Body, today: Day, isNew: boolean): FormRe
 
 const typed = (body: Body, field: string): string => {
   const value = body[field]
-  return typeof value === 'string' ? value : ''
+  return typeof value === 'string' ? cleanText(value) : ''
 }
 
 /** The hints that also make sense outside a spreadsheet. */

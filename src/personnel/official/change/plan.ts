@@ -1,6 +1,8 @@
 // Works out what a form changes in an official's file: the dated rows, today's row, and what the trail records.
 import type {Problem} from '../../../platform/refusal.ts'
+import {sameText} from '../../../platform/thai/clean-text.ts'
 import type {Day} from '../../../platform/thai/day.ts'
+import {plainNumber} from '../../../platform/thai/digits.ts'
 import {datedKinds, fieldsChanged, fieldsOfKind} from '../official-correction.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
 import {derivedAnew, derivedOf, type OfficialRow, type OfficialValues, postingFields} from '../official-row.ts'
@@ -36,7 +38,7 @@ export function planCorrection(
 ): {problems: Problem[]} | Correction {
   const problems: Problem[] = []
   const steps: Correction['steps'] = []
-  const linked = linkDays(sent)
+  const linked = linkDays({...sent, values: withPostAsStored(sent)})
   const {row, rows, today, asked, values: wanted} = linked
   for (const kind of datedKinds) {
     const holding = rows[kind].filter(({supersededAt}) => supersededAt === null)
@@ -100,4 +102,12 @@ function toldOf({row, rows, asked, values}: Sent, steps: Correction['steps']) {
     after[`${kind}Since`] = step.validFrom
   }
   return {before, after}
+}
+
+/** The same post in other writing is no new posting. */
+function withPostAsStored({row, values}: Sent): FormRead {
+  const isSame =
+    sameText(values.positionTitle, row.positionTitle) &&
+    (values.positionNumber ?? '') === plainNumber(row.positionNumber ?? '')
+  return isSame ? {...values, positionTitle: row.positionTitle, positionNumber: row.positionNumber} : values
 }

@@ -3,8 +3,8 @@ import type {Ability} from '../../../platform/access/ability.ts'
 import {visible} from '../../../platform/access/visible.ts'
 import {inBatches} from '../../../platform/db/batches.ts'
 import type {Database, Reader} from '../../../platform/db/database.ts'
-import {matches} from '../../../platform/db/dialect.ts'
-import {arabicDigits} from '../../../platform/thai/digits.ts'
+import {contains, matches} from '../../../platform/db/dialect.ts'
+import {plainNumber} from '../../../platform/thai/digits.ts'
 import {searchText} from '../../../platform/thai/search-key.ts'
 import type {Place} from '../../position/position-list.ts'
 import type {OrderAction, OrderState} from '../order.ts'
@@ -40,7 +40,7 @@ function asked(db: Reader, ability: Ability, {text, year, officialId, only}: Ord
               line
                 .selectFrom('official')
                 .select('official.id')
-                .where(({ref}) => matches(ref('official.searchText'), person)),
+                .where(({ref}) => contains(ref('official.searchText'), person)),
             ),
         ),
       )
@@ -50,7 +50,7 @@ function asked(db: Reader, ability: Ability, {text, year, officialId, only}: Ord
 
 /** Matches a part of the number, or number and year as in `12/2570`. */
 function numberSaid(text: string, where: ExpressionBuilder<Database, 'personnelOrder'>): Expression<SqlBool>[] {
-  const written = arabicDigits(text)
+  const written = plainNumber(text)
   const [, number, year] = /^(.+)\/(\d{4})$/.exec(written) ?? []
   if (number === undefined) return [matches(where.ref('number'), written)]
   return [where.and([where('number', '=', number.trim()), where('numberYear', '=', Number(year))])]
