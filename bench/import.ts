@@ -1,5 +1,6 @@
 // Compares the import of a personnel workbook, with all checks and the trail, with reading its cells and simply
 // inserting them.
+
 import {execFileSync} from 'node:child_process'
 import {copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
@@ -7,11 +8,15 @@ import {read, utils} from '@e965/xlsx'
 import {type Kysely, sql} from 'kysely'
 import {withParts} from '../src/cli/command.ts'
 import {importOfficials, readUnits, seedUnits} from '../src/personnel/index.ts'
+import {officialsForm} from '../src/personnel/workbook/officials-form.ts'
 import {inBatches} from '../src/platform/db/batches.ts'
 import {openDatabase} from '../src/platform/db/dialect.ts'
+import {parseSheets} from '../src/platform/sheets/parse-sheet.ts'
+import {asking} from '../src/platform/table/asking.ts'
+import {partsOf} from '../src/platform/table/parts.ts'
 import {inWork} from '../src/platform/work.ts'
 import {privateServer} from '../test/support/mariadb.ts'
-import {officialsWorkbook} from './officials-generator.ts'
+import {exampleUnits, generatedToday, officialsWorkbook} from './officials-generator.ts'
 import {median, report, startFlags} from './ratio.ts'
 
 const rounds = 5
@@ -51,6 +56,15 @@ const plainColumns = Array.from({length: 19}, (_, at) => `c${at}`)
 async function plainTable(db: PlainDatabase): Promise<void> {
   const columns = plainColumns.map((column) => `${column} varchar(255)`).join(', ')
   await sql.raw(`create table plain (id varchar(20) primary key, ${columns})`).execute(db)
+}
+
+/** Only finding the table, matching its columns and telling its records from other lines. */
+async function measureFinding(file: string): Promise<void> {
+  const sheets = await parseSheets(readFileSync(file))
+  const known = exampleUnits()
+  const start = performance.now()
+  partsOf(sheets, officialsForm(known, generatedToday), asking({}))
+  process.stdout.write(JSON.stringify({ms: performance.now() - start, mb: 0} satisfies Run))
 }
 
 /** Each run has a process of its own, so that its memory can be measured. The settings name its database. */
@@ -138,6 +152,14 @@ async function compare({name, fresh}: Place, file: string, many: string): Promis
     atLeast: false,
     detail: `${ms(whole).toFixed(0)} ms, ${ms(plain).toFixed(0)} ms`,
   })
+  const {ms: finding} = await measure('find', file)
+  report({
+    name: `${name}: finding and matching / the rest of the import`,
+    ratio: finding / (ms(whole) - finding),
+    limit: 0.1,
+    atLeast: false,
+    detail: `${finding.toFixed(0)} ms`,
+  })
   report({name: `${name}: peak memory in MB`, ratio: mb, limit: 250, atLeast: false, detail: `${small} officials`})
   report({
     name: `${name}: importing ${large} officials / reading and inserting ${small} plainly`,
@@ -166,5 +188,6 @@ async function compareAll(): Promise<void> {
 }
 
 const [how, file] = process.argv.slice(2)
-if (how && file) await measureHere(how, file)
+if (how === 'find' && file) await measureFinding(file)
+else if (how && file) await measureHere(how, file)
 else await compareAll()

@@ -2,9 +2,12 @@ import {fileURLToPath} from 'node:url'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {startJobs} from '../../src/platform/jobs/index.ts'
+import {htmlProblems} from '../support/html.ts'
 import {person as account} from '../support/people.ts'
 import {fileOf, person} from '../support/personnel-file.ts'
 import {province} from '../support/province.ts'
+import {cleanTable, formFile, laidOut, workbookOf} from '../support/table-forms.ts'
+import {axe, tooWide} from './checks.ts'
 import {workbookType} from './deeds.ts'
 import {houseFor} from './support.ts'
 
@@ -60,7 +63,7 @@ test.serial('HR sends the workbook of the office, sees what it would do, and has
   await page.getByText('ยังไม่มีข้อมูลบุคลากรในหน่วยงานที่ท่านดูได้').waitFor()
   await page.goto('/personnel/imports')
   await page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click()
-  await page.getByRole('link', {name: 'โปรดเลือกไฟล์บุคลากร'}).waitFor()
+  await page.getByRole('link', {name: 'โปรดเลือกไฟล์'}).waitFor()
   await page.getByLabel('ไฟล์บุคลากร').setInputFiles(workbook)
   const proxy = {status: 413, contentType: 'text/html', body: '<html><h1>413 Request Entity Too Large</h1></html>'}
   await page.route('**/personnel/imports', (route) => route.fulfill(proxy), {times: 1})
@@ -71,8 +74,8 @@ test.serial('HR sends the workbook of the office, sees what it would do, and has
   await tab(page, 'ทั้งหมด 420').waitFor()
   await tab(page, 'ใหม่ 390').waitFor()
   await tab(page, 'ไม่รับ 30').click()
-  t.is(await page.locator('tbody tr').count(), 30)
-  await page.locator('tr', {hasText: '31 เม.ย. 2518'}).getByText('เดือนเมษายนมี 30 วัน').waitFor()
+  t.is(await page.locator('tbody tr:has(.problems)').count(), 30)
+  await page.locator('tr:has(.problems)', {hasText: '31 เม.ย. 2518'}).getByText('เดือนเมษายนมี 30 วัน').waitFor()
 
   await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
   await page.goto('/personnel/officials')
@@ -93,3 +96,45 @@ test.serial('an import is taken back for as long as nobody has worked on with it
   await page.goto(`/personnel/officials?q=${encodeURIComponent(person(1).surname as string)}`)
   await page.getByText('ไม่พบบุคลากรตามที่ค้นหา').waitFor()
 })
+
+test.serial(
+  'HR brings a workbook as the office keeps it: two choices, with the page closed between them',
+  async (t) => {
+    const {headings, rows} = await cleanTable(formFile('07-levels-abbreviated.xlsx'))
+    const kept = {
+      headings: headings.map((each) => ({หน่วยงาน: 'สังกัด', เงินเดือน: 'รับจริง'})[each] ?? each),
+      rows: rows.map((cells) => cells.map((cell) => (cell === 'สำนักงานคลังจังหวัดมุกดาหาร' ? 'คลังฯ มห.' : cell))),
+    }
+    const buffer = workbookOf(laidOut(kept, ['cover', 'title', 'twoRows', 'sheets', 'merged', 'total', 'signature']))
+    const send = async (page: Page) => {
+      await page.goto('/personnel/imports')
+      await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'ทะเบียน.xlsx', mimeType: workbookType, buffer})
+      await untilSaid(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
+    }
+    const first = await house().holding(cookie)
+    await send(first)
+    await first.getByText('มี 4 แถวรอคำตอบนี้').waitFor()
+    const office = (page: Page) => page.getByRole('combobox', {name: '“คลังฯ มห.” ในคอลัมน์หน่วยงาน'})
+    await office(first).fill('คลัง')
+    await Promise.all([first.waitForResponse('**/draft'), first.getByRole('option', {name: 'สำนักงานคลัง'}).click()])
+    const address = first.url()
+    t.deepEqual(await axe(first), [])
+    await first.close()
+
+    const page = await house().holding(cookie, {viewport: {width: 375, height: 800}})
+    t.deepEqual(await htmlProblems((await (await page.goto(address))?.text()) ?? ''), [])
+    t.is(await office(page).inputValue(), 'สำนักงานคลังจังหวัดมุกดาหาร')
+    t.deepEqual(await tooWide(page), [])
+    await page.getByLabel('คอลัมน์ “รับจริง” คือข้อมูลใด').selectOption('เงินเดือน')
+    // whoever forgets to have it read again gets that, not the rows of before
+    await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'รอการสั่งนำเข้า')
+    await tab(page, 'ใหม่ 8').waitFor()
+    await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
+    const stored = house().parts.db.selectFrom('official').selectAll().where('surname', '=', 'พลอยงาม')
+    t.like(await stored.executeTakeFirst(), {salary: 1_890_000, positionLevel: 'ปฏิบัติการ'})
+
+    await send(page)
+    await tab(page, 'ไม่เปลี่ยนแปลง 8').waitFor()
+    t.is(await page.getByText('คำถามที่รอคำตอบ').count(), 0)
+  },
+)

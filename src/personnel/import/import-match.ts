@@ -5,7 +5,7 @@ import type {Reader} from '../../platform/db/database.ts'
 import type {Keys} from '../../platform/secrets.ts'
 import {officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import type {RowRead} from '../workbook/reading.ts'
+import type {RowRead, WorkbookReading} from '../workbook/reading.ts'
 import type {ImportDirectory} from './import-directory.ts'
 import {refuseOrdered} from './import-ordered.ts'
 import {type PlannedRow, planRow, refuseChange, refuseTaken} from './import-plan.ts'
@@ -17,7 +17,7 @@ export type Matching = {
   keys: Pick<Keys, 'index'>
   ability: Ability
   directory: ImportDirectory
-  rows: readonly RowRead[]
+  reading: WorkbookReading
 }
 
 const rowsAtOnce = 250
@@ -26,14 +26,15 @@ const rowsAtOnce = 250
  * Plans each row, a batch at a time in the order of the file. `held`: the transaction goes on to write, so the
  * officials found are locked until its end.
  */
-export async function* planRows(db: Reader, {keys, ability, directory, rows}: Matching, held = false) {
+export async function* planRows(db: Reader, {keys, ability, directory, reading}: Matching, held = false) {
+  const {rows, table} = reading
   const indexes: string[] = []
   await inBatches([...rows], async (batch) => {
     indexes.push(...batch.map(({official}) => nationalIdIndex(keys, official.nationalId)))
     await letOthersIn()
   })
   const unitIds = new Set(rows.map(({official}) => official.unitId))
-  const warnOfPosts = await postWarnings(db, ability, {people: new Set(indexes), unitIds})
+  const warnOfPosts = await postWarnings(db, ability, {sheets: table.sheets, people: new Set(indexes), unitIds})
   for (let from = 0; from < rows.length; from += rowsAtOnce) {
     const piece = rows.slice(from, from + rowsAtOnce)
     const stored = await officialsByIndex(db, indexes.slice(from, from + rowsAtOnce), held)

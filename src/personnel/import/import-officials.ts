@@ -91,7 +91,7 @@ async function foretell(
   const t = translator(lang)
   const told = reporting(reading, directory, t)
   let rows = 0
-  for await (const planned of planRows(db, {keys, ability, directory, rows: reading.rows})) {
+  for await (const planned of planRows(db, {keys, ability, directory, reading})) {
     told.add(planned)
     rows += planned.filter((row) => row.outcome === 'changed' && moves(row.changes)).length
   }
@@ -120,7 +120,7 @@ async function importReading(
   await insertRows(work.db, refusals)
   let done = 0
   async function* drafted() {
-    for await (const planned of planRows(work.db, {keys, ability: work.ability, directory, rows}, true)) {
+    for await (const planned of planRows(work.db, {keys, ability: work.ability, directory, reading}, true)) {
       const drafts = planned.map((row) => draftOf(row, context))
       yield {planned, drafts, effect: effectOf(planned, drafts, keys, work.now)}
     }

@@ -1,8 +1,10 @@
 // Warns of the position numbers in a workbook: those that will not be linked to a post, and those that two people have.
+
 import {type Ability, can} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {once} from '../../platform/once.ts'
 import type {Message} from '../../platform/refusal.ts'
+import {rowsNamed} from '../../platform/table/reading.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {departmentsOf} from '../position/department.ts'
@@ -18,8 +20,8 @@ type Row = PlannedRow<OfficialRow>
 /** `isNew`: the post is looked up when the row is written; otherwise the link stays as it is. */
 type Posting = {row: Row; named: Named; isNew: boolean}
 
-/** The index values of the national ids in the file, and the units of its rows. */
-type InFile = {people: ReadonlySet<string>; unitIds: ReadonlySet<string>}
+/** The index values of the national ids in the file, the units of its rows, and its sheets. */
+type InFile = {people: ReadonlySet<string>; unitIds: ReadonlySet<string>; sheets: readonly string[]}
 
 /** Returns what adds the warnings to the planned rows of one file, a batch at a time and in its order. */
 export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
@@ -45,7 +47,8 @@ export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
       const seat = seatOf(holder, departments)
       const first = firstRows.get(seat)
       if (!first) firstRows.set(seat, {row: row.row, positionId: holder.positionId})
-      else if (share(first, holder)) warn(row, named, {key: 'workbook.positionNumber.shared', values: {row: first.row}})
+      else if (share(first, holder))
+        warn(row, named, {key: 'workbook.positionNumber.shared', values: {row: rowsNamed([first.row], file.sheets)}})
       if (!isNew) return
       if (held?.get(seat)?.some((other) => share(other, holder))) warn(row, named, {key: 'import.postHeld'})
       if (!post) warn(row, named, whyUnlinked(candidates, named, ability))

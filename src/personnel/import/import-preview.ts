@@ -46,12 +46,12 @@ export async function previewImport(parts: Parts, run: JobRun, importId: string)
     const {created, changed, unchanged, refused} = tally
     progress(read + ((1 - read) * (created + changed + unchanged + refused)) / reading.read)
   }
-  const {refused, rows} = reading
+  const {refused} = reading
   for (let from = 0; from < refused.length; from += rowsAtOnce) {
     if (signal.aborted) return null
     await write(refused.slice(from, from + rowsAtOnce).map((each) => draftOfRefused(each, context)))
   }
-  for await (const planned of planRows(parts.db, {keys: parts.keys, ability: caller.ability, directory, rows})) {
+  for await (const planned of planRows(parts.db, {keys: parts.keys, ability: caller.ability, directory, reading})) {
     if (signal.aborted) return null
     cleared.add(planned)
     await write(planned.map((each) => draftOf(each, context)))
