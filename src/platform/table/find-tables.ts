@@ -1,5 +1,8 @@
 // Finds the tables of a workbook by their headings, wherever these stand.
+import {Refusal} from '../refusal.ts'
 import {type Cell, isDateCell, type Row, type Sheet} from '../sheets/cell.ts'
+import {limits} from '../sheets/limits.ts'
+import {said} from './asking.ts'
 import type {Heading, HeadingReader} from './headings.ts'
 import {filledCells, isNumbering, lineOf} from './lines.ts'
 import {hasLongNumber} from './texts.ts'
@@ -25,7 +28,12 @@ const enough = 0.6
 
 /** `least`: how many known headings make a table. Where no sheet has them, tables are told by their shape. */
 export function findTables(sheets: readonly Sheet[], reader: HeadingReader, least: number): Found[] {
-  const named = sheets.flatMap((sheet) => tablesOf(sheet, reader, least))
+  const named = sheets
+    .values()
+    .flatMap((sheet) => tablesOf(sheet, reader, least))
+    .take(limits.sheets + 1)
+    .toArray()
+  if (named.length > limits.sheets) throw new Refusal('too-large', said('problem.tooManyTables', {most: limits.sheets}))
   if (named.length > 0) return named
   const shaped = sheets.filter(({rows}) => rows.length > 0).map((sheet) => byShape(sheet, reader))
   const first = shaped.find(({rows}) => rows.some((row) => filledCells(row).length > 1)) ?? shaped[0]
@@ -34,21 +42,20 @@ export function findTables(sheets: readonly Sheet[], reader: HeadingReader, leas
 
 const labelsOf = ({headings}: Found): string => headings.map(({label}) => label).join('')
 
-function tablesOf(sheet: Sheet, reader: HeadingReader, least: number): Found[] {
+function* tablesOf(sheet: Sheet, reader: HeadingReader, least: number): Generator<Found, undefined> {
   const heads = sheet.rows.slice(0, searchedRows).map((_, from) => headAt(sheet, from, reader))
   const wanted = Math.max(least, enough * Math.max(0, ...heads.map(({score}) => score)))
   const first = heads.find(({score}) => score >= wanted)
-  if (!first) return []
-  const found: Found[] = []
+  if (!first) return
   let head: Head | null = bestOf(heads.slice(first.from, first.to))
   for (let titles = 0; head; ) {
     const next = nextHead(sheet, head, reader, Math.max(2, wanted))
     let end = next?.from ?? sheet.rows.length
     while (next && end > head.to && filledCells(sheet.rows[end - 1]!).length === 1) end -= 1
-    found.push(tableOf(sheet, titles, head, end, reader))
-    ;[titles, head] = [end, next]
+    yield tableOf(sheet, titles, head, end, reader)
+    titles = end
+    head = next
   }
-  return found
 }
 
 /** Of equals, the one that takes fewest rows. */
@@ -59,9 +66,13 @@ const bestOf = (heads: readonly Head[]): Head =>
 
 const holdsValues = ({cells}: Row): boolean => cells.some((cell) => isDateCell(cell) || hasLongNumber(cell))
 
+const knownIn = ({cells}: Row, reader: HeadingReader): number =>
+  cells.filter((cell) => typeof cell === 'string' && reader.knows(cell)).length
+
 /** The best headings that begin in this row. A row whose cells are merged with those above belongs to them. */
 function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader): Head {
   const heads: Head[] = [{from, to: from + 1, score: 0}]
+  if (!rows.slice(from, from + deepest).some((row) => !holdsValues(row) && knownIn(row, reader) > 0)) return heads[0]!
   const begins = rows[from]!.row
   const near = merges.filter(({top}) => top >= begins && top < begins + deepest)
   for (const [depth, row] of rows.slice(from, from + deepest).entries()) {
@@ -92,7 +103,7 @@ function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted:
   for (let at = to; at < rows.length; at += 1) {
     const row = rows[at]!
     if (row.cells.length < 2 || row.cells.some(isValue) || own.some((each) => isSameRow(each, row))) continue
-    if (row.cells.filter((cell) => typeof cell === 'string' && reader.knows(cell)).length < 2) continue
+    if (knownIn(row, reader) < 2) continue
     const head = headAt(sheet, at, reader)
     if (head.score >= wanted) return head
   }

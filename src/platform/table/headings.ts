@@ -68,7 +68,8 @@ export function headingReader({name, columns}: TableForm, answers: Answers) {
 
   return {
     knows(text: string): boolean {
-      if (!known.has(text)) known.set(text, text.length < longest && meaningsOf([cleanCell(text)], '').length > 0)
+      if (!known.has(text))
+        known.set(text, text.length < longest && meaningsOf([cleanCell(text)], idOf(wordKey(text))).length > 0)
       return known.get(text) ?? false
     },
 

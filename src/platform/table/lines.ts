@@ -78,6 +78,7 @@ function kindOfSparse(row: Row, sparse: Sparse, layout: Layout, noted: string | 
   const holds = (places: readonly number[], what: RegExp) => places.some((at) => what.test(cleanCell(row.cells[at])))
   const isDescribed = holds(layout.details, /\p{L}/u)
   const nobody = layout.people && isDescribed && texts.length > 1 ? 'vacant' : 'note'
+  if (words.length > 1 && words.every((text) => note.test(text))) return 'note'
   if (texts.length > 3 || row.cells.some(isBadCell)) return hasKey ? 'record' : nobody
   if (note.test(first) && !(isWhole && texts.length > 1 && layout.needed.length > 1)) return 'note'
   if (noted !== null && !isWhole && (signer.test(first) || /^\( ?(?:นาย|นาง|\.)/.test(noted))) return 'note'

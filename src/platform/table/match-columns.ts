@@ -88,7 +88,10 @@ const holdsDays = ({sample}: Matched): boolean =>
 /** Whether somebody could mean this column by one that the table lacks. */
 export function mayBe(each: Matched, column: Column): boolean {
   if (each.sample.length === 0) return false
-  return column.kind === 'day' ? holdsDays(each) : !holdsDays(each) && (share(each, column) !== 0 || !!wordsOf(column))
+  if (column.kind === 'day' || holdsDays(each)) return column.kind === 'day' && holdsDays(each)
+  const hasLetters = each.sample.some((cell) => /\p{L}/u.test(textOf(cell)))
+  if (wordsOf(column)) return hasLetters
+  return share(each, column) !== 0 && (hasLetters || (column.kind !== 'text' && column.kind !== 'term'))
 }
 
 /** An everyday heading may have several meanings, or one that its words belie: `สถานภาพ` over single and married. */

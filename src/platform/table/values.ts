@@ -82,10 +82,10 @@ function kindReader(kind: Kind, column: Column, days: DayForm | undefined, askin
 /** A spreadsheet that takes an id for a number drops a first zero, and writes only its first digits into a text file. */
 function nationalId(text: string, {field, heading: column}: Column, asking: Asking): string | Wrong {
   if (isNationalId(text)) return text
-  const digits = /^\d\.\d{12}E\+12$/i.test(text) ? String(Number(text)) : plainNumber(text)
+  const digits = /^\d\.\d{12}E\+12$/i.test(text) ? String(Number(text)) : plainNumber(text.replaceAll(',', ''))
   const read = readNationalId(digits)
   if (read.ok) return read.id
-  if (/^\d(?:[.,]\d+)?E\+\d+$/i.test(digits)) {
+  if (/^\d(?:[.,]\d+)?E\+\d+$/i.test(text)) {
     asking.remark(said('remark.digitsLost', {column}), {column})
     return wrong('id.rounded', 'id.saveAsWorkbook')
   }

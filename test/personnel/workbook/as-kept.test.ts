@@ -44,6 +44,7 @@ test('an office that stands only in the title or the name of the sheet holds for
     t.deepEqual(unitsOf(read(sheet([[title], head, one(1)]))), ['treasury'], title)
   t.deepEqual(unitsOf(read([sheet([head, one(1)], 'สสจ.'), sheet([head, one(2)], 'คลังจังหวัด')])), ['health', 'treasury'])
   const unsure = sheet([[treasury], head, one(1)], 'สสจ.')
+  t.is(asked(read(unsure)).length, 1)
   t.like(read(unsure), {read: 0, problems: [{column: 'หน่วยงาน', row: 2}]})
   t.deepEqual(unitsOf(read(unsure, {[asked(read(unsure))[0]!]: treasury})), ['treasury'])
 })

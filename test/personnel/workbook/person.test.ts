@@ -13,6 +13,8 @@ test('an id may hold spaces, every kind of dash, an apostrophe and Thai digits, 
     '๙๔๙๐๒๑๑๑๒๖๔๘๙',
     '94902111\u200b26489',
     9490211126489,
+    '9,490,211,126,489',
+    '9490211126489.0',
   ])
     t.is(officialOf({[id]: written}).nationalId, '9490211126489')
 })
