@@ -1,4 +1,4 @@
-import {levelName} from '../../personnel/index.ts'
+import {postName} from '../../personnel/index.ts'
 import {can} from '../../platform/access/ability.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import type {Lang, Translate} from '../../platform/messages/index.ts'
@@ -54,16 +54,13 @@ function unitFacts(unit: AuditUnit, confirmations: IndependenceConfirmationTable
   ]
 }
 
-const positionOf = ({positionTitle, positionType, positionLevel}: AuditorRow): string =>
-  [positionTitle, levelName(positionType, positionLevel)].filter(Boolean).join(' ')
-
 function itemOf(row: AuditorRow, standing: Standing | undefined, lang: Lang, t: Translate) {
   const acknowledged = standing?.ethicsAcknowledgedOn ?? null
   return {
     id: row.id,
     href: auditorAddress(row.id),
     name: fullName(row),
-    position: positionOf(row),
+    position: postName(row),
     otherDuties: standing?.otherDuties.map((kind) => t(`audit.duty.${kind}`)).join(', ') || null,
     committeeDuties: standing?.committeeDuties ?? 0,
     trainingHours: standing?.trainingHours ?? 0,
@@ -91,7 +88,7 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
       {label: t('audit.auditors.title'), href: auditorsAddress},
       {label: fullName(row), href: null},
     ],
-    lead: [positionOf(row), row.unitName].filter(Boolean).join(' · '),
+    lead: [postName(row), row.unitName].filter(Boolean).join(' · '),
     facts: [
       {
         label: t('audit.auditor.acknowledgedOn'),

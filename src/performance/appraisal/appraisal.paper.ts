@@ -1,4 +1,6 @@
 // The printed form, always in Thai: what was agreed and scored, with space for the signatures.
+
+import {postName} from '../../personnel/index.ts'
 import {type Ability, can} from '../../platform/access/ability.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
@@ -36,7 +38,7 @@ export function appraisalPaper({form, shares, items, reviews, development, names
     between: t('appraisal.paper.between', {from: form.startsOn, to: form.endsOn}),
     facts: [
       {label: 'ชื่อผู้รับการประเมิน', value: name},
-      {label: 'ตำแหน่ง', value: [form.positionTitle, form.positionLevel].filter(Boolean).join(' ') || empty},
+      {label: 'ตำแหน่ง', value: postName(form) || empty},
       {label: 'หน่วยงาน', value: form.unitName},
     ],
     shares: shares.map((share) => ({

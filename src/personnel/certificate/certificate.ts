@@ -8,7 +8,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
-import {levelName, type PersonnelType} from '../official/official.ts'
+import {type PersonnelType, postName} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 
@@ -51,7 +51,7 @@ export function certifiedText(
   const {is, serves, pay} = words[row.personnelType as PersonnelType]
   const day = (of: Day) => formatDay(of, 'th', 'long')
   const gone = row.status === leftService
-  const post = [row.positionTitle, levelName(row.positionType, row.positionLevel)].filter(Boolean).join(' ')
+  const post = postName(row)
   const said = [
     `หนังสือฉบับนี้ให้ไว้เพื่อรับรองว่า ${fullName(row)} ${gone ? 'เคยเป็น' : 'เป็น'}${is}`,
     post === '' ? null : `ตำแหน่ง${post}`,

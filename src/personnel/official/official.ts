@@ -10,7 +10,19 @@ export const officialAddress = (id: string): string => `${officialsAddress}/${id
 /** The name of a level. ต้น and สูง exist in two types, so they need the type before them. */
 export function levelName(type: string | null, level: string | null): string | null {
   if (level === null) return type
-  return level === 'ต้น' || level === 'สูง' ? `${type}ระดับ${level}` : level
+  return level === 'ต้น' || level === 'สูง' ? `${type ?? ''}ระดับ${level}` : level
+}
+
+type Post = {positionTitle?: string | null; positionType?: string | null; positionLevel?: string | null}
+
+/** Titles that name an office held, not a line of work. */
+const leading = /^(หัวหน้า|ผู้อำนวยการ)/
+
+/** A post as offices write it: a line of work and its level are one word, `เจ้าพนักงานธุรการชำนาญงาน`. */
+export function postName({positionTitle: title, positionType = null, positionLevel = null}: Post): string {
+  const level = levelName(positionType, positionLevel)
+  if (!title || !level || (positionLevel !== null && title.endsWith(level))) return title || level || ''
+  return level === positionLevel && !leading.test(title) ? title + level : `${title} ${level}`
 }
 
 export const personnelTypes = ['ข้าราชการ', 'ลูกจ้างประจำ', 'พนักงานราชการ'] as const

@@ -5,7 +5,7 @@ import {formatMonth} from '../../platform/thai/buddhist-date.ts'
 import {type Day, daysBetween} from '../../platform/thai/day.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {type DayPlace, writePlace} from '../day-place.ts'
-import {levelName, officialAddress, officialsAddress} from '../official/official.ts'
+import {officialAddress, officialsAddress, postName} from '../official/official.ts'
 import type {UnderWay} from '../order/list/list.store.ts'
 import {orderAddress, startAddress} from '../order/order.ts'
 import {addressOf} from '../position/position-list.ts'
@@ -118,7 +118,7 @@ export function itemOf(row: Probation, {directory, today, ability, orders, t}: R
     id: row.id,
     href: officialAddress(row.id),
     name: fullName(row),
-    position: [row.positionTitle, levelName(row.positionType, row.positionLevel)].filter(Boolean).join(' '),
+    position: postName(row),
     unit: directory.get(row.unitId)?.label ?? '',
     since: row.onProbationSince,
     extended: row.probationExtended === 1,

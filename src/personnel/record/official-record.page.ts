@@ -10,7 +10,7 @@ import {entryKinds} from '../entry/entry-kind.ts'
 import {besideOf, daysOf, whatOf} from '../entry/entry-words.ts'
 import type {OfficialFile} from '../official/file/index.ts'
 import {datedThen, officialThen} from '../official/moment/moment.file.ts'
-import {levelName, officialAddress} from '../official/official.ts'
+import {officialAddress, postName} from '../official/official.ts'
 import {addressOf} from '../position/position-list.ts'
 
 /** Official papers are in Thai for every reader. */
@@ -97,8 +97,7 @@ function serviceRows({file, at, orders}: Serving) {
     return {
       on: on === null ? t('official.paper.before') : formatDay(on, 'th', 'short'),
       what: [
-        post?.positionTitle,
-        post && levelName(post.positionType, post.positionLevel),
+        post && postName(post),
         post?.positionNumber && t('official.dated.number', {number: post.positionNumber}),
         post && file.directory.get(post.unitId)?.label,
         state?.status,

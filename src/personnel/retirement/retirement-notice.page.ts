@@ -3,7 +3,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {addDays} from '../../platform/thai/day.ts'
 import {fiscalYearEnd} from '../../platform/thai/fiscal-year.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
-import {civilServant, levelName} from '../official/official.ts'
+import {civilServant, postName} from '../official/official.ts'
 import {addressOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {retirementsAddress} from './retirement-filter.ts'
@@ -45,7 +45,7 @@ export function retirementNotice({year, rows, directory, signature}: Notice) {
       place: String(at + 1),
       name: fullName(row),
       kind: row.personnelType,
-      post: [row.positionTitle, levelName(row.positionType, row.positionLevel)].filter(Boolean).join(' '),
+      post: postName(row),
       unit: directory.get(row.unitId)?.label ?? '',
       on: row.retiresOn === null ? '' : formatDay(row.retiresOn, 'th', 'short'),
     })),

@@ -3,7 +3,7 @@ import type {Translate} from '../../platform/messages/index.ts'
 import {type Day, daysBetween} from '../../platform/thai/day.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {writePlace} from '../day-place.ts'
-import {levelName, officialAddress, officialsAddress, personnelTypes} from '../official/official.ts'
+import {levelName, officialAddress, officialsAddress, personnelTypes, postName} from '../official/official.ts'
 import {levelsOf, positionLevels, positionTypes} from '../position/position-level.ts'
 import {addressOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
@@ -159,7 +159,7 @@ export function retirementsPaper(read: RetirementsRead, t: Translate) {
     chart: yearsShown(read, t),
     ahead: t('personnel.retirement.aheadOf', {from: years[0] ?? 0, to: years.at(-1) ?? 0}),
     by: t(`personnel.retirement.by.${filter.by}`),
-    items: rows.map((row, at) => ({...rowShown(row, read, t), place: at + 1})),
+    items: rows.map((row, at) => ({...rowShown(row, read, t), post: postName(row), place: at + 1})),
     cut: read.later ? t('personnel.retirement.cut', {count: rows.length}) : null,
     back: addressOf(retirementsAddress, fieldsOf(filter, years)),
   }

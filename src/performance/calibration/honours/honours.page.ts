@@ -1,3 +1,4 @@
+import {postName} from '../../../personnel/index.ts'
 import {can} from '../../../platform/access/ability.ts'
 import {formPage} from '../../../platform/http/form-page.ts'
 import type {Given} from '../../../platform/http/form-route.ts'
@@ -29,7 +30,7 @@ export type HonoursRead = {
 
 const personOf = (row: HonouredRow, directory: Directory) => ({
   name: fullName(row),
-  position: [row.positionTitle, row.positionLevel].filter(Boolean).join(' '),
+  position: postName(row),
   unit: officeNamed(directory, row.unitId) ?? '',
 })
 

@@ -1,6 +1,6 @@
 // Leads from the results of a round to an order on pay rises, with a workbook that the order accepts as its annex
 // (บัญชีแนบท้าย).
-import {directoryFor} from '../../../personnel/index.ts'
+import {directoryFor, postName} from '../../../personnel/index.ts'
 import {can} from '../../../platform/access/ability.ts'
 import {takeSheet} from '../../../platform/exports/index.ts'
 import type {Ctx} from '../../../platform/http/context.ts'
@@ -37,7 +37,7 @@ async function sendAnnex(ctx: Ctx, parts: Parts): Promise<void> {
   const people = await toldWithPay(parts.db, ability, round.id)
   const rows = people.map((person) => [
     fullName(person),
-    [person.positionTitle, person.positionLevel].filter(Boolean).join(' '),
+    postName(person),
     officeNamed(directory, person.unitId),
     person.score === null ? null : person.score / 100,
     person.grade,

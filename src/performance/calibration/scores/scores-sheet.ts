@@ -1,5 +1,5 @@
 // The scores of a round as a file, in the order of the page.
-import {directoryFor} from '../../../personnel/index.ts'
+import {directoryFor, postName} from '../../../personnel/index.ts'
 import type {SheetOf} from '../../../platform/exports/index.ts'
 import {translator} from '../../../platform/messages/index.ts'
 import {forbidden} from '../../../platform/refusal.ts'
@@ -46,7 +46,7 @@ export const scoresSheet: SheetOf = async (parts, caller, {query, lang}) => {
     widths: [32, 40, 48, 14, 14, 14, 16],
     rows: rows((row) => [
       fullName(row),
-      [row.positionTitle, row.positionLevel].filter(Boolean).join(' '),
+      postName(row),
       officeNamed(directory, row.unitId),
       points(row.resultsScore),
       points(row.behaviourScore),

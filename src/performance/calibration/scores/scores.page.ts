@@ -1,3 +1,4 @@
+import {postName} from '../../../personnel/index.ts'
 import {fullName} from '../../../platform/thai/person-name.ts'
 import {formAddress} from '../../appraisal/appraisal.ts'
 import {appraisalsAddress, bandsOf, roundAddress, roundName} from '../../round/round.ts'
@@ -68,7 +69,7 @@ export function scoresPage(read: ScoresRead, {asked, reader}: Reading) {
         id: row.id,
         href: readable.has(row.id) ? formAddress(row.id) : null,
         name: fullName(row),
-        position: [row.positionTitle, row.positionLevel].filter(Boolean).join(' '),
+        position: postName(row),
         unit: officeNamed(directory, row.unitId) ?? '',
         results: row.resultsScore === null ? null : score(row.resultsScore),
         behaviour: row.behaviourScore === null ? null : score(row.behaviourScore),

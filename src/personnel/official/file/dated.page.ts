@@ -5,7 +5,7 @@ import {formatDay, formatInstant} from '../../../platform/thai/buddhist-date.ts'
 import {formatBaht} from '../../../platform/thai/money.ts'
 import type {Dated} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
-import {levelName, officialAddress} from '../official.ts'
+import {officialAddress, postName} from '../official.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
 import type {OfficialSaid} from './read-file.ts'
 
@@ -55,9 +55,8 @@ function said(kind: DatedKind, row: DatedRows[DatedKind][number], directory: Dir
     }
   if ('status' in row) return {what: row.status, where: null}
   if (kind !== 'posting' || !('unitId' in row)) return {what: '', where: null}
-  const level = levelName(row.positionType, row.positionLevel)
   const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
-  const post = [row.positionTitle, level].filter(Boolean).join(' ') || t('official.dated.noPost')
+  const post = postName(row) || t('official.dated.noPost')
   return {what: [post, number].filter(Boolean).join(' · '), where: directory.get(row.unitId)?.label ?? null}
 }
 

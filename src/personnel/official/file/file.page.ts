@@ -16,7 +16,7 @@ import {mayPrintRecord} from '../../record/official-record.ts'
 import {unitsAddress} from '../../unit/unit.ts'
 import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/moment.file.ts'
 import {type MomentAsked, momentFields, momentPage} from '../moment/moment.page.ts'
-import {levelName, officialAddress, officialsAddress} from '../official.ts'
+import {levelName, officialAddress, officialsAddress, postName} from '../official.ts'
 import {toldFields} from '../official-correction.ts'
 import {atWork, leftService} from '../official-status.ts'
 import {datedTablesOf} from './dated.page.ts'
@@ -77,7 +77,7 @@ function sharedOf(
     href: address,
     moment: momentPage(asked, {action: address, back: address}, t),
     state: row.status ? stateOf(row.status) : null,
-    lead: [postOf(row), at.directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
+    lead: [postName(row), at.directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
     post: postFacts(at, may, words.t),
     entries: entryCards(cards, words),
@@ -158,9 +158,6 @@ function stateOf(status: string) {
   if (status === atWork) return {label: status, tone: 'good'}
   return {label: status, tone: status === leftService ? 'neutral' : 'attention'}
 }
-
-const postOf = ({positionTitle, positionType, positionLevel}: OfficialFile['row']): string =>
-  [positionTitle, levelName(positionType, positionLevel)].filter(Boolean).join(' ')
 
 const fact = (t: Translate, field: string, value: string | null, note: string | null = null): Fact => ({
   label: t(`official.field.${field}`),

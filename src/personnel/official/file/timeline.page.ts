@@ -11,7 +11,7 @@ import {entrySaid} from '../../entry/entry-words.ts'
 import {ordersBeside, ordersByRow} from '../../order/list/list.official.ts'
 import type {Dated} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
-import {levelName} from '../official.ts'
+import {postName} from '../official.ts'
 import type {DatedRows, PostingRow} from '../official-file.store.ts'
 import type {OfficialSaid} from './read-file.ts'
 
@@ -77,7 +77,7 @@ function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t
 }
 
 function postWords(row: PostingRow, {directory, restsOn}: Pick<Story, 'directory' | 'restsOn'>, t: Translate) {
-  const post = [row.positionTitle, levelName(row.positionType, row.positionLevel)].filter(Boolean).join(' ')
+  const post = postName(row)
   const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
   const what = post === '' ? t('entry.timeline.placed') : t('entry.timeline.posted', {post})
   return {

@@ -8,7 +8,7 @@ import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import {fullName} from '../../../platform/thai/person-name.ts'
 import type {TimelineEvent} from '../../../platform/trail/index.ts'
 import type {Caller} from '../../../platform/work.ts'
-import {officialAddress} from '../../official/official.ts'
+import {officialAddress, postName} from '../../official/official.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {PostingColumns} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
@@ -16,7 +16,7 @@ import {powerWords} from '../acting/acting.ts'
 import {annexesAddress} from '../annex/annex.ts'
 import {mayDraft} from '../order.actions.ts'
 import {type LineProblem, linesShown, orderAddress, ordersAddress, stateBadge, undoes, writtenOrder} from '../order.ts'
-import {type Eve, newPost, oldPost} from '../paper/paper.page.ts'
+import {type Eve, newPost} from '../paper/paper.page.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
@@ -202,7 +202,7 @@ function lineItem(line: OrderLineTable, row: OfficialRow | undefined, read: Orde
         ? t('order.changeOf.salary', {salary: line.toSalary})
         : t('order.hiddenSalary')
   const posting = (eve.postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
-  const before = undoes(order.kind) ? [] : [oldPost(posting), unit(posting.unitId ?? null)]
+  const before = undoes(order.kind) ? [] : [postName(posting), unit(posting.unitId ?? null)]
   const salary = eve.salaries.get(line.officialId)?.salary ?? null
   const payBefore = before.length > 0 && line.toSalary !== null && seesPay ? salary : null
   return {

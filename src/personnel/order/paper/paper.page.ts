@@ -10,7 +10,7 @@ import {fullName} from '../../../platform/thai/person-name.ts'
 import type {Caller} from '../../../platform/work.ts'
 import {namesBorneOn} from '../../official/moment/moment.names.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
-import {levelName} from '../../official/official.ts'
+import {postName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
@@ -44,7 +44,7 @@ export async function paysSeen(db: Reader, {id}: OrderTable, {ability}: Caller):
 function oldPlace(posting: Partial<PostingColumns>, unitOf: UnitOf) {
   const {positionNumber = null, unitId = null} = posting
   return {
-    post: oldPost(posting),
+    post: postName(posting),
     number: positionNumber ?? '',
     unit: unitOf(unitId),
   }
@@ -79,17 +79,14 @@ type Post = Partial<Pick<PostingColumns, 'positionTitle' | 'positionType' | 'pos
 
 export const joined = (...parts: (string | null | undefined)[]): string => parts.filter(Boolean).join(' ')
 
-export const oldPost = ({positionTitle, positionType = null, positionLevel = null}: Post): string =>
-  joined(positionTitle, levelName(positionType, positionLevel))
-
 /** The new post. If the order leaves its level open, the official keeps the one he has. */
 export function newPost(line: OrderLineTable, {positionType = null, positionLevel = null}: Post): string {
   const {action, toPositionTitle, toPositionType, toPositionLevel} = line
   const isNamed = toPositionTitle !== null || toPositionType !== null
   const keepsLevel = isNamed && toPositionLevel === null && (toPositionType ?? positionType) === positionType
   return keepsLevel && action !== 'second' && kindsOfAction[action].includes('posting')
-    ? joined(toPositionTitle, levelName(positionType, positionLevel))
-    : joined(toPositionTitle, levelName(toPositionType, toPositionLevel))
+    ? postName({positionTitle: toPositionTitle, positionType, positionLevel})
+    : postName({positionTitle: toPositionTitle, positionType: toPositionType, positionLevel: toPositionLevel})
 }
 
 export const orderForm: PaperForm = {

@@ -6,6 +6,7 @@ import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import {addDays} from '../../../platform/thai/day.ts'
 import {formatBaht} from '../../../platform/thai/money.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
+import {postName} from '../../official/official.ts'
 import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
@@ -15,7 +16,7 @@ import {linesOf, orderById} from '../order.store.ts'
 import {orderAddress} from '../order.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
-import {joined, newPost, oldPost} from './paper.page.ts'
+import {joined, newPost} from './paper.page.ts'
 
 export const orderPaper: PaperKind = {
   label: 'order.one',
@@ -86,7 +87,7 @@ const numbered = (number: string | null | undefined): string => (number ? `à¸•à¸
 
 /** Where somebody is on the day before the order. */
 const placeWords = (old: Partial<PostingColumns>, unit: string): string =>
-  joined(oldPost(old), numbered(old.positionNumber), unit)
+  joined(postName(old), numbered(old.positionNumber), unit)
 
 /** What a line changes, as the text of one cell. */
 function changeWords(line: OrderLineTable, old: Partial<PostingColumns>, unit: string): string {
