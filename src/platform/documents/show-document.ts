@@ -6,6 +6,7 @@ import {queryOf} from '../http/query.ts'
 import type {Parts} from '../slice.ts'
 import {withThaiDigits} from './digits.ts'
 import type {PaperElement} from './elements.ts'
+import {withLabels} from './labels.ts'
 import {readSheet, withSheet} from './sheet-html.ts'
 
 export const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
@@ -41,7 +42,8 @@ export async function sendPaper(
   const drawn = () => kept.main ?? readSheet(page)
   if (as !== 'word') {
     ctx.type = 'html'
-    ctx.body = thai || kept.main ? withSheet(page, thai ? withThaiDigits(drawn()) : drawn()) : page
+    const isRedrawn = thai || kept.main || page.includes('<thead>')
+    ctx.body = isRedrawn ? withSheet(page, withLabels(thai ? withThaiDigits(drawn()) : drawn())) : page
     return
   }
   const {wordFile} = await import('./word.ts')

@@ -36,7 +36,7 @@ test('an order over one person says it in a sentence, over several in a list tha
   const alone = (await hr.get(`${at}/print`)).text
   t.regex(alone, /<p>(<br>){4}<\/p>\s*<h2/, 'room for the garuda on the paper')
   t.regex(alone, /อาศัยอำนาจตาม มาตรา 53/)
-  t.regex(alone, /ย้าย นายสมชาย ใจดี ตำแหน่ง นักวิชาการเงินและบัญชี ชำนาญการ/)
+  t.regex(alone, /ย้าย นายสมชาย ใจดี ตำแหน่ง นักวิชาการเงินและบัญชีชำนาญการ/)
   t.regex(alone, /ตั้งแต่วันที่ 1 กุมภาพันธ์ พ\.ศ\. 2570/)
   t.notRegex(alone, /บัญชีรายละเอียดแนบท้าย/)
   await moved(at, (await official(2)).id)
@@ -71,11 +71,11 @@ test('the paper for the governor says where each person is and goes, with the le
   const {hr, governor, drafted, moved, official} = await house(t)
   const at = await drafted()
   for (const number of [1, 2]) await moved(at, (await official(number)).id)
-  const kept = /นักจัดการงานทั่วไป ชำนาญการ สำนักงานจังหวัดมุกดาหาร/
+  const kept = /นักจัดการงานทั่วไปชำนาญการ สำนักงานจังหวัดมุกดาหาร/
   t.regex((await hr.get(`${at}/print`)).text, kept)
-  t.regex((await hr.getJson(at)).json().lines[0].after, /นักจัดการงานทั่วไป ชำนาญการ/)
+  t.regex((await hr.getJson(at)).json().lines[0].after, /นักจัดการงานทั่วไปชำนาญการ/)
   const {location = ''} = await hr.post(`${at}/proposal`, {route: 'governor'})
   const paper = (await governor.get(location ?? '')).text
-  t.regex(paper, /เดิม[\s\S]*ใหม่[\s\S]*นักวิชาการเงินและบัญชี ชำนาญการ ตำแหน่งเลขที่ 1001 สำนักงานคลังจังหวัดมุกดาหาร/)
+  t.regex(paper, /เดิม[\s\S]*ใหม่[\s\S]*นักวิชาการเงินและบัญชีชำนาญการ ตำแหน่งเลขที่ 1001 สำนักงานคลังจังหวัดมุกดาหาร/)
   t.regex(paper, kept)
 })
