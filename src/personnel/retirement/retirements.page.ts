@@ -4,6 +4,7 @@ import {type Day, daysBetween} from '../../platform/thai/day.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {writePlace} from '../day-place.ts'
 import {levelName, officialAddress, officialsAddress, personnelTypes, postName} from '../official/official.ts'
+import {orderAddress, writtenOrder} from '../order/order.ts'
 import {levelsOf, positionLevels, positionTypes} from '../position/position-level.ts'
 import {addressOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
@@ -11,7 +12,7 @@ import {unitFilter} from '../unit/unit-filter.ts'
 import {breakdowns, fieldsOf, type RetirementFilter, retirementsAddress} from './retirement-filter.ts'
 import {noticeAddress} from './retirement-notice.page.ts'
 import {type YearsTable, yearsTable} from './retirement-years.ts'
-import type {Retirement, retirementCounts} from './retirements.store.ts'
+import type {ordersToLeave, Retirement, retirementCounts} from './retirements.store.ts'
 
 export type RetirementsRead = {
   rows: Retirement[]
@@ -81,7 +82,15 @@ export function rowShown(row: Retirement, {directory, today}: {directory: Direct
   }
 }
 
-export function retirementsPage(read: RetirementsRead, t: Translate) {
+/** The orders of the people shown, and how many of the whole list have one. */
+type Ordered = {orders: Awaited<ReturnType<typeof ordersToLeave>>; count: number}
+
+function orderShown({id}: Retirement, ordered: Ordered | null, t: Translate) {
+  const order = ordered?.orders.get(id)
+  return order ? {href: orderAddress(order.id), label: writtenOrder(order) ?? t(`order.state.${order.state}`)} : null
+}
+
+export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, t: Translate) {
   const {rows, count, filter, years, directory, later, exports, announces} = read
   const title = t('personnel.retirement.many')
   const last = rows.at(-1)
@@ -121,7 +130,11 @@ export function retirementsPage(read: RetirementsRead, t: Translate) {
         }
       : null,
     export: exports ? {href: addressOf(`${retirementsAddress}/export.xlsx`, narrowed), count: null} : null,
-    items: rows.map((row) => rowShown(row, read, t)),
+    ordered:
+      ordered && count > 0
+        ? t('personnel.retirement.ordered', {some: ordered.count, others: count - ordered.count})
+        : null,
+    items: rows.map((row) => ({...rowShown(row, read, t), order: orderShown(row, ordered, t)})),
     next:
       later && last
         ? addressOf(retirementsAddress, [...fields, ['after', writePlace({...last, day: last.retiresOn ?? ''})]])

@@ -16,13 +16,14 @@ import {fieldsOf, readRetirementFilter, retirementsAddress, spanOf, yearsFrom} f
 import {noticeAddress, retirementNotice} from './retirement-notice.page.ts'
 import {retirementSheet} from './retirement-workbook.ts'
 import {retirementFilters, retirementsPage, retirementsPaper} from './retirements.page.ts'
-import {countRetirements, retirementCounts, retirements} from './retirements.store.ts'
+import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
 
 /** The people who leave service in the next ten years, as a page, a print page and a workbook. */
 export function retirementRoutes(router: Routes, parts: Parts): void {
   router.get(retirementsAddress, async (ctx) => {
     const read = await readList(ctx as Ctx, parts, pageSize)
-    show(ctx as Ctx, parts, 'personnel/official/retirements', retirementsPage(read, wordsFor(ctx as Ctx)))
+    const ordered = await readOrdered(ctx as Ctx, parts, read)
+    show(ctx as Ctx, parts, 'personnel/official/retirements', retirementsPage(read, ordered, wordsFor(ctx as Ctx)))
   })
   router.get(`${retirementsAddress}/print`, async (ctx) => {
     const read = await readList(ctx as Ctx, parts, onPaper)
@@ -57,6 +58,7 @@ async function readList(ctx: Ctx, parts: Parts, limit: number) {
   const found = await retirements(db, ability, reading, {after, limit: limit + 1})
   const ahead = {...reading, span: spanOf(years[0] ?? 0, years.at(-1) ?? 0)}
   return {
+    reading,
     rows: found.slice(0, limit),
     later: found.length > limit,
     count: await countRetirements(db, ability, reading),
@@ -67,6 +69,20 @@ async function readList(ctx: Ctx, parts: Parts, limit: number) {
     years,
     directory,
     today,
+  }
+}
+
+/** Null for readers who read no orders. */
+async function readOrdered(ctx: Ctx, {db}: Parts, {rows, reading}: Awaited<ReturnType<typeof readList>>) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Order')) return null
+  return {
+    orders: await ordersToLeave(
+      db,
+      ability,
+      rows.map(({id}) => id),
+    ),
+    count: await countOrdered(db, ability, reading),
   }
 }
 

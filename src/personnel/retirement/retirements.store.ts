@@ -5,6 +5,7 @@ import type {Reader} from '../../platform/db/database.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {DayPlace} from '../day-place.ts'
 import {leftService} from '../official/official-status.ts'
+import {binding, leaves, orderActions} from '../order/order.ts'
 import type {Breakdown, Choice, Span} from './retirement-filter.ts'
 
 /**
@@ -103,3 +104,37 @@ export const retirements = (
     .orderBy('id')
     .limit(sql.lit(limit))
     .execute()
+
+/** The lines by which people will leave, in orders that the reader may read, drafts included. */
+const linesToLeave = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('personnelOrderLine as line')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
+    .where('line.action', 'in', orderActions.filter(leaves))
+    // whoever serves after such an order took effect has come back
+    .where(
+      'personnelOrder.state',
+      'in',
+      binding.filter((state) => state !== 'applied'),
+    )
+    .where(visible(ability, 'read', 'Order', 'personnelOrder'))
+
+/** The order by which each of these officials will leave; an issued one rather than a draft. */
+export async function ordersToLeave(db: Reader, ability: Ability, officialIds: string[]) {
+  const rows = await linesToLeave(db, ability)
+    .select(['line.officialId', 'personnelOrder.id', 'number', 'numberYear', 'state'])
+    .where('line.officialId', 'in', ['', ...officialIds])
+    .orderBy('issued')
+    .orderBy('personnelOrder.id')
+    .execute()
+  return new Map(rows.map((row) => [row.officialId, row]))
+}
+
+/** How many of those who leave are in such an order. */
+export async function countOrdered(db: Reader, ability: Ability, asked: RetirementQuestion): Promise<number> {
+  const {count} = await leaving(db, ability, asked)
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('official.id', 'in', linesToLeave(db, ability).select('line.officialId'))
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
