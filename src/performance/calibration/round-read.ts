@@ -27,7 +27,7 @@ export type RoundRead = {
 export type About = 'progress' | 'results'
 
 /**
- * The round that was asked for. Otherwise the latest one that has ended or, if there is none, the latest of all. For
+ * The round that was asked for. Otherwise the latest usual one that has ended or, if there is none, the latest. For
  * progress, a round no longer counts after its last day for acknowledging results. @throws Refusal not-found, also if
  * the reader may not see the round
  */
@@ -42,10 +42,22 @@ export async function readRound(
   const today = clock.today()
   const isMeant = ({endsOn, acknowledgedBy}: FollowedRound) =>
     endsOn < today && (about === 'results' || today <= acknowledgedBy)
-  const over = asked.round === null ? rounds.find(isMeant) : undefined
-  const round = over ?? rounds[0] ?? null
+  const usual = asked.round === null ? await usualRounds(db, ability, rounds) : []
+  const round = usual.find(isMeant) ?? usual[0] ?? rounds[0] ?? null
+  if (round && !rounds.some(({id}) => id === round.id)) rounds.push(round)
   if ((query.round ?? '') !== '' && round?.id !== query.round) throw notFound()
   return {asked, round, rounds, screens: round !== null && screens(ability, round)}
+}
+
+/** The rounds of the province, and for the people of an agency also its own; all where there are none of these. */
+async function usualRounds(db: Parts['db'], ability: Caller['ability'], latest: FollowedRound[]) {
+  const follows = (unitId: string) => can(ability, 'follow', 'Appraisal', {unitId})
+  const usual = latest.filter(
+    ({unitId, provinceId}) => unitId === provinceId || (follows(unitId) && !follows(provinceId)),
+  )
+  if (usual.length > 0) return usual
+  const earlier = await roundsFollowed(db, ability, null, {provincial: true})
+  return earlier.length > 0 ? earlier : latest
 }
 
 const screens = (ability: Caller['ability'], {committeeId, committeeUnitId, unitId}: FollowedRound): boolean =>

@@ -8,15 +8,18 @@ const most = 12
 
 /**
  * Rounds that have forms, the latest first, each with its screening committee and the day its names were published. The
- * round with the id `asked` comes first, however old it is.
+ * round with the id `asked` comes first, however old it is. `provincial`: only the rounds of a whole province.
  */
-export function roundsFollowed(db: Reader, ability: Ability, asked: string | null) {
+export function roundsFollowed(db: Reader, ability: Ability, asked: string | null, {provincial = false} = {}) {
   const wanted = asked ?? ''
   return db
     .selectFrom('appraisalRound')
     .leftJoin('appraisalScreening', 'appraisalScreening.roundId', 'appraisalRound.id')
     .leftJoin('appraisalHonours', 'appraisalHonours.roundId', 'appraisalRound.id')
+    .innerJoin('unit', 'unit.id', 'appraisalRound.unitId')
     .selectAll('appraisalRound')
+    .select('unit.provinceId')
+    .$if(provincial, (query) => query.where('unit.parentId', 'is', null))
     .select(['appraisalScreening.committeeId', 'appraisalScreening.committeeUnitId', 'appraisalHonours.publishedOn'])
     .where('appraisalRound.state', 'in', ['open', 'told'])
     .where((where) =>

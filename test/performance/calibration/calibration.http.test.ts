@@ -1,5 +1,6 @@
 import test from 'ava'
 import {forgetCounts} from '../../../src/performance/calibration/calibration.ts'
+import {newId} from '../../../src/platform/ids.ts'
 import {verifyTrail} from '../../../src/platform/trail/index.ts'
 import {appraisalOffice, doJobs, formOf, openRound, sendNow} from '../../support/appraisals.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -168,4 +169,17 @@ test('the pages over a round are for whoever needs them, valid, and cost the sam
   t.is((await hr.get(`/appraisal/waiting/export.xlsx?${query}`)).status, 200)
   t.is((await hr.get(`/appraisal/calibration/export.xlsx?${query}&by=assessor`)).status, 200)
   t.is((await clerk.get(`/appraisal/scores/export.xlsx?${query}`)).status, 403)
+})
+
+test('progress opens on the round of the province, although an agency opened one later', async (t) => {
+  const office = await appraisalOffice(t)
+  const {db} = office.parts
+  const id = idOf(await openRound(t, office))
+  const round = await db.selectFrom('appraisalRound').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  const {unitId} = await db.selectFrom('appraisal').select('unitId').executeTakeFirstOrThrow()
+  await db
+    .insertInto('appraisalRound')
+    .values({...round, id: newId(), unitId})
+    .execute()
+  t.is((await office.hr.getJson('/appraisal/progress')).json().tiles[0].value, '4')
 })
