@@ -22,14 +22,15 @@ export const home: Slice = {
 async function showHome(ctx: Ctx, all: Parts): Promise<void> {
   const parts = {...all, db: gathered(all.db)}
   const {lang, caller} = ctx.state
-  const [tiles, office, roles] = await Promise.all([
+  const [tiles, office, roles, agency] = await Promise.all([
     tilesOf(ctx, parts),
     readSetting(parts.db, 'office.name', parts.clock.today()),
     rolesOf(parts, caller.actor, lang),
+    parts.slices.find((slice) => slice.agencyOf)?.agencyOf?.(parts, caller),
   ])
   const entries = entriesFor(parts, caller).rest
   const model = homePage(
-    {...tiles, office, roles, entries, name: caller.actor.name, today: parts.clock.today(), lang},
+    {...tiles, office: agency ?? office, roles, entries, name: caller.actor.name, today: parts.clock.today(), lang},
     wordsFor(ctx),
   )
   show(ctx, parts, 'home', model)

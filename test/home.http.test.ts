@@ -3,6 +3,7 @@ import {home} from '../src/home.ts'
 import {settings} from '../src/platform/settings/index.ts'
 import type {Slice, Tile} from '../src/platform/slice.ts'
 import {serve, testParts} from './support/app.ts'
+import {hrDesk} from './support/hr-desk.ts'
 import {person} from './support/people.ts'
 
 const tile = (tone: Tile['tone'], count: number | null, href: string): Tile => ({
@@ -123,4 +124,12 @@ test('who has no role is told what to do about it', async (t) => {
   const client = (await serve(t, parts)).as(cookie)
   t.regex((await client.getJson('/')).json().lost, /โปรดติดต่อผู้ดูแลระบบ/)
   t.regex((await client.get('/')).text, /โปรดติดต่อผู้ดูแลระบบ/)
+})
+
+test('the people of an agency are greeted with its name', async (t) => {
+  const {as, official, named, page} = await hrDesk(t)
+  const officeOf = async (who: Parameters<typeof as>[0]) => (await (await as(who)).getJson('/')).json().office
+  t.is(await officeOf({officialId: official.id}), 'สำนักงานคลังจังหวัดมุกดาหาร')
+  t.is(await officeOf({roles: ['unit-head'], unitId: named('กลุ่มงานความมั่นคง').id}), 'ที่ทำการปกครองจังหวัดมุกดาหาร')
+  t.is((await page('/')).office, 'สำนักงานจังหวัด')
 })

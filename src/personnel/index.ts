@@ -28,6 +28,7 @@ import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
 import {records} from './records.ts'
 import {scopes} from './scopes.ts'
+import {agencyOf} from './unit/own-agency.store.ts'
 import {unitRecord} from './unit/unit.record.ts'
 
 export type {AppraisalResult} from './entry/appraisal-result.actions.ts'
@@ -104,6 +105,7 @@ export const personnel: Slice = {
   offers: {Order: offeredOrders},
   demo: async (parts) => (await import('./demo.ts')).demo(parts),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
+  agencyOf,
   listeners: [
     {listen: writeShelves},
     {

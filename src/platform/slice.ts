@@ -211,6 +211,8 @@ export type Slice = {
   ties?: TiesOf
   nav?: NavEntry[]
   tiles?(parts: Parts, caller: Caller): Promise<Tile[]>
+  /** The name of the agency where the caller works; null for the people of the provincial office. */
+  agencyOf?(parts: Parts, caller: Caller): Promise<string | null>
   jobs?: Record<string, JobRunner>
   /** A function, where the listeners need more than the work they hear of. */
   listeners?: Listener[] | ((parts: Parts) => Listener[])

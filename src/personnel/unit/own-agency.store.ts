@@ -1,0 +1,17 @@
+import type {Slice} from '../../platform/slice.ts'
+import {isGroup} from './unit-kind.ts'
+
+/** By one's own file; without a file, by the units of one's roles if they are all in one agency. */
+export const agencyOf: NonNullable<Slice['agencyOf']> = async ({db}, {actor: {officialId, grants}}) => {
+  const unitIds = grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId ? [scopeId] : []))
+  if (officialId === null && unitIds.length === 0) return null
+  const units = db.selectFrom('unit').select(['name', 'kind', 'parentId'])
+  const own = officialId === null ? unitIds : db.selectFrom('official').select('unitId').where('id', '=', officialId)
+  const names = new Set<string | null>()
+  for (let unit of await units.where('id', 'in', own).execute()) {
+    while (isGroup(unit) && unit.parentId !== null)
+      unit = await units.where('id', '=', unit.parentId).executeTakeFirstOrThrow()
+    names.add(unit.kind === 'agency' || unit.kind === 'district-office' ? unit.name : null)
+  }
+  return names.size === 1 ? ([...names][0] ?? null) : null
+}
