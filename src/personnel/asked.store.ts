@@ -2,6 +2,9 @@
 import type {Ability} from '../platform/access/ability.ts'
 import {visible} from '../platform/access/visible.ts'
 import type {Reader} from '../platform/db/database.ts'
+import {addDays} from '../platform/thai/day.ts'
+import {fileSubject} from './official/official.ts'
+import {newsDays} from './owner/correction-request.ts'
 
 const asked = {
   certificate: {subject: 'Certificate', answers: 'issue'},
@@ -30,13 +33,40 @@ export async function countWaiting(db: Reader, ability: Ability, table: Asked): 
   return Number(count)
 }
 
-/** The number an official was answered since an instant. */
-export async function countAnswered(db: Reader, table: Asked, officialId: string, since: string): Promise<number> {
+/** The event by which an official has seen all answers given until then. */
+export const answersRead = (officialId: string) => ({
+  type: 'personnel.official.answers-read',
+  subject: fileSubject,
+  subjectId: officialId,
+})
+
+/** The number of recent answers that an official has not seen. */
+export async function countUnread(db: Reader, officialId: string, now: string): Promise<number> {
+  // instants use the real time, even when the legal day is fixed
+  const since = addDays(now.slice(0, 10), -newsDays)
+  const [corrections, certificates] = await Promise.all([
+    countAnswered(db, 'correctionRequest', officialId, since),
+    countAnswered(db, 'certificate', officialId, since),
+  ])
+  return corrections + certificates
+}
+
+async function countAnswered(db: Reader, table: Asked, officialId: string, since: string): Promise<number> {
   const {count} = await db
     .selectFrom(table)
     .select(({fn}) => fn.countAll<number>().as('count'))
     .where('officialId', '=', officialId)
     .where('answeredAt', '>=', since)
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('event')
+            .select('event.id')
+            .where((where) => where.and(answersRead(officialId)))
+            .whereRef('event.at', '>=', 'answeredAt'),
+        ),
+      ),
+    )
     .executeTakeFirstOrThrow()
   return Number(count)
 }

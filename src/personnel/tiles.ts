@@ -1,9 +1,8 @@
 import {canSome} from '../platform/access/ability.ts'
 import type {Slice, Tile} from '../platform/slice.ts'
-import {addDays} from '../platform/thai/day.ts'
 import {fiscalYearOf} from '../platform/thai/fiscal-year.ts'
 import {tilesOf} from '../platform/tiles.ts'
-import {countAnswered, countWaiting} from './asked.store.ts'
+import {countUnread, countWaiting} from './asked.store.ts'
 import {certificatesAddress} from './certificate/certificate.ts'
 import {countDue} from './contract/contract.store.ts'
 import {contractsAddress, foreseenUntil} from './contract/contract.ts'
@@ -13,7 +12,7 @@ import {officialAddress} from './official/official.ts'
 import {countOrders} from './order/list/list.store.ts'
 import {readOrderFilter} from './order/list/list.ts'
 import {ordersAddress} from './order/order.ts'
-import {newsDays, requestsAddress} from './owner/correction-request.ts'
+import {requestsAddress} from './owner/correction-request.ts'
 import {probationCounts} from './probation/probation.store.ts'
 import {evaluationsOf, probationLaw, probationsAddress, standingOf} from './probation/probation.ts'
 import {retirementsAddress, spanOf} from './retirement/retirement-filter.ts'
@@ -64,13 +63,8 @@ const certificatesWaiting: Tiles = async ({db}, {ability}) =>
 
 const ownNews: Tiles = async ({db, clock}, {actor: {officialId}}) => {
   if (officialId === null) return []
-  // instants use the real time, even when the legal day is fixed
-  const since = addDays(clock.now().slice(0, 10), -newsDays)
-  const [answered, certificates] = await Promise.all([
-    countAnswered(db, 'correctionRequest', officialId, since),
-    countAnswered(db, 'certificate', officialId, since),
-  ])
-  return counted('entry.owner.news', answered + certificates, `${officialAddress(officialId)}/owner`, 'info')
+  const unread = await countUnread(db, officialId, clock.now())
+  return counted('entry.owner.news', unread, `${officialAddress(officialId)}/owner`, 'info')
 }
 
 /** The tiles on the home page, in this order. */

@@ -59,7 +59,7 @@ test('an official asks for a certificate with his salary, HR issues it with a nu
   t.is(paper.number, '1/2570')
   t.is(paper.office, 'จังหวัด')
   t.deepEqual(paper.signature, ['(นายวิชัย ปกครองดี)', 'ผู้ว่าราชการจังหวัด'])
-  t.regex(paper.text[0], /นายสมชาย ใจดี เป็นข้าราชการพลเรือนสามัญ ตำแหน่งนักวิชาการเงินและบัญชี ชำนาญการ/)
+  t.regex(paper.text[0], /นายสมชาย ใจดี เป็นข้าราชการพลเรือนสามัญ ตำแหน่งนักวิชาการเงินและบัญชีชำนาญการ/)
   t.is(paper.text[1], 'หนังสือรับรองฉบับนี้ออกให้เพื่อประกอบการขอสินเชื่อ')
 
   await inWork(parts, await consoleCaller(parts), async (work) => {
@@ -81,8 +81,9 @@ test('HR issues one for an official who has no account, never for himself, and r
   t.notRegex(without.text.join(' '), /เดือนละ/)
   t.is(without.text.length, 1)
   await hr.post(location ?? '', {...asShown(without.form), outcome: 'refuse', reason: 'ออกให้แล้วเมื่อวานนี้'})
-  t.true((await owner.get(`${base}/owner`)).text.includes('ออกให้แล้วเมื่อวานนี้'))
   t.true((await owner.get('/')).text.includes('คำตอบคำขอของท่าน'))
+  t.true((await owner.get(`${base}/owner`)).text.includes('ออกให้แล้วเมื่อวานนี้'))
+  t.false((await owner.get('/')).text.includes('คำตอบคำขอของท่าน'), 'it was read')
 
   await hr.post(`/personnel/officials/${officer.id}/certificates`, {})
   const [own] = await waiting(hr)

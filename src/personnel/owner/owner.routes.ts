@@ -6,8 +6,10 @@ import {show, wordsFor} from '../../platform/http/page.ts'
 import {rolesOfAccounts} from '../../platform/identity/index.ts'
 import {idPattern} from '../../platform/ids.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
+import {recordSeen} from '../../platform/seen.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {inWork} from '../../platform/work.ts'
+import {answersRead, countUnread} from '../asked.store.ts'
 import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
 import {entriesHeld} from '../entry/entry.store.ts'
 import {officialAddress} from '../official/official.ts'
@@ -52,6 +54,8 @@ async function showOwner(ctx: Ctx, parts: Parts): Promise<void> {
   const row = await ownFile(ctx, parts)
   const {caller} = ctx.state
   const t = wordsFor(ctx)
+  if ((await countUnread(parts.db, row.id, parts.clock.now())) > 0)
+    await recordSeen(parts, caller, async (work) => work.record({...answersRead(row.id), unitId: row.unitId}))
   const certified = await lastCertification(parts.db, row.id)
   const above = unitsAbove(await directoryFor(parts.db, caller.ability), row.unitId)
   const looks = await looksAt(parts.db, row.id, above, caller.actor.accountId, mostShown)
