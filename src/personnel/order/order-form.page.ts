@@ -43,11 +43,11 @@ export function proposeForm(
 }
 
 /** The usual answers: the order is dated `today` (as a person types it), and signed by whoever approved it. */
-export type UsualIssue = {today: string; signature: readonly string[]}
+export type UsualIssue = {today: string; next: string; signature: readonly string[]}
 
 export function issueForm(
   order: OrderTable,
-  {today, signature: [name = '', ...post]}: UsualIssue,
+  {today, next, signature: [name = '', ...post]}: UsualIssue,
   given: Given,
   t: Translate,
 ) {
@@ -56,7 +56,7 @@ export function issueForm(
   const fields: FieldDefinition[] = [
     field('manner', 'radios', {
       label: 'order.issue.manner',
-      options: ['next', 'reserved', 'back-filled'].map((value) => ({value, label: t(`order.issue.${value}`)})),
+      options: ['next', 'reserved', 'back-filled'].map((value) => ({value, label: t(`order.issue.${value}`, {next})})),
     }),
     field('number', 'number', {label: 'order.issue.number', help: 'order.issue.numberHelp', optional: true}),
     field('reason', 'textarea', {label: 'order.issue.reason', optional: true, max: 1000}),

@@ -7,6 +7,7 @@ import {queryOf} from '../../platform/http/query.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {idPattern} from '../../platform/ids.ts'
 import {conflict, forbidden, invalidField, notFound} from '../../platform/refusal.ts'
+import {nextOrderNumber, registerYear, writtenNumber} from '../../platform/register/index.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {inWork} from '../../platform/work.ts'
@@ -115,7 +116,9 @@ async function showIssue(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const order = await drafted(ctx, parts)
   const today = formatDay(parts.clock.today(), ctx.state.lang, 'numeric')
   const signature = order.decisionId === null ? [] : await approvingSignature(parts.db, order.decisionId)
-  show(ctx, parts, 'form', issueForm(order, {today, signature}, given, wordsFor(ctx)), given.status)
+  const year = registerYear(parts.clock.today())
+  const next = writtenNumber({number: await nextOrderNumber(parts.db, order.unitId, year), year})
+  show(ctx, parts, 'form', issueForm(order, {today, next, signature}, given, wordsFor(ctx)), given.status)
 }
 
 async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {

@@ -3,6 +3,7 @@ import {z} from 'zod'
 import {choice, optionalNumberText, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Message} from '../../platform/refusal.ts'
+import {writtenNumber} from '../../platform/register/index.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import type {DatedKind} from '../official/official-file.store.ts'
 import {atWork, leftService, type OfficialStatus} from '../official/official-status.ts'
@@ -134,7 +135,7 @@ export const orderPowers = ['governor', 'department', 'ministry', 'other'] as co
 
 /** The number and year of an order; null before it has them. */
 export const writtenOrder = (order: {number: string | null; numberYear: number | null}): string | null =>
-  order.number === null ? null : `${order.number}/${order.numberYear}`
+  order.number === null ? null : writtenNumber({number: order.number, year: order.numberYear ?? 0})
 
 /** What prevents an order, at the line that is concerned. */
 export type LineProblem = {lineId: string; place: number; officialId: string; problems: Message[]}

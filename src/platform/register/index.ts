@@ -14,7 +14,16 @@ export {
   type WantedNumber,
 } from './number.actions.ts'
 export {beginYear} from './register.actions.ts'
-export {certificateRegister, orderRegister, registersAddress, registerYear, writtenNumber} from './register.ts'
+export {nextOrderNumber} from './register.store.ts'
+export {
+  certificateRegister,
+  orderRegister,
+  paperYears,
+  readPaperNumber,
+  registersAddress,
+  registerYear,
+  writtenNumber,
+} from './register.ts'
 
 export const registers: Slice = {
   name: 'registers',

@@ -6,18 +6,9 @@ import type {Parts} from '../slice.ts'
 import type {Day} from '../thai/day.ts'
 import type {Work} from '../work.ts'
 import {readableHolders} from './holders.ts'
-import {
-  deleteOutside,
-  heldRegister,
-  insertNumbers,
-  insertOutside,
-  numberIn,
-  outsideNumber,
-  settledKind,
-  updateNumber,
-  updateRegister,
-} from './register.store.ts'
-import {firstKinds, registerYear, writtenNumber} from './register.ts'
+import {deleteOutside, insertOutside, outsideNumber, ownPapers, papersIn} from './outside.store.ts'
+import {heldRegister, insertNumbers, numberIn, settledKind, updateNumber, updateRegister} from './register.store.ts'
+import {firstKinds, orderRegister, registerYear, writtenNumber} from './register.ts'
 import type {NumberManner, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
 /** What has a number: a record, or a paper kept elsewhere (`subject` is null). */
@@ -74,6 +65,8 @@ export async function takeFrom(
   const number = wanted.manner === 'next' ? register.lastNumber + 1 : wanted.number
   const known = wanted.manner === 'next' ? undefined : await numberIn(work.db, register.id, number)
   if (known?.state === 'taken') throw await usedBy(work, parts, known, register.year)
+  const paper = wanted.manner === 'next' ? undefined : (await papersIn(work.db, register)).get(number)
+  if (paper) throw await usedBy(work, parts, paper, register.year)
   if (wanted.manner === 'reserved' && known?.state !== 'reserved')
     throw invalidField('number', 'register.problem.notReserved', {number})
   if (wanted.manner === 'back-filled') assertPassedOver(register, known, number)
@@ -157,9 +150,19 @@ export async function keepOutsideNumber(
     if (!isDuplicate(error)) throw error
     throw invalidField('number', 'register.problem.used', {number: writtenNumber(place)})
   }
+  const running = Number(place.number)
+  if ((await ownPapers(work.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
+  // the province's own paper cannot have a number that its register gave to another record
+  const register = await heldRegister(
+    work.db,
+    await kindOf(work, {provinceId: unitId, code: orderRegister}),
+    place.year,
+  )
+  const given = await numberIn(work.db, register.id, running)
+  if (given?.subject) throw await usedBy(work, parts, given, place.year)
 }
 
-/** Releases another office's number when its paper was never put in force. */
+/** Releases another office's number when its paper was never put in force, or has another one. */
 export async function freeOutsideNumber(work: Work, subject: string, subjectId: string): Promise<void> {
   await deleteOutside(work.db, subject, subjectId)
 }

@@ -5,6 +5,7 @@ import type {Parts} from '../slice.ts'
 import type {Day} from '../thai/day.ts'
 import type {Work} from '../work.ts'
 import {type Given, kindOf, numberRow, takeFrom, told, type WantedNumber} from './number.actions.ts'
+import {papersIn} from './outside.store.ts'
 import {
   heldRegister,
   insertKind,
@@ -93,6 +94,8 @@ export async function settleStanding(
   const register = await registerFor(work, registerId)
   if (register.version !== version) throw conflict('register.problem.changed')
   if (register.lastNumber > register.begunAfter) throw conflict('register.problem.inUse')
+  const last = Math.max(0, ...(await papersIn(work.db, register)).keys())
+  if (lastNumber < last) throw invalidField('lastNumber', 'register.problem.belowRecorded', {last})
   await updateRegister(work.db, register, {lastNumber, begunAfter: lastNumber})
   work.record({...told('settled', register), before: {number: register.lastNumber}, after: {number: lastNumber}})
 }

@@ -36,6 +36,7 @@ import {
   visibleRegisters,
 } from './register.store.ts'
 import {
+  firstKinds,
   lateEntry,
   newEntry,
   newKind,
@@ -87,7 +88,8 @@ async function showRegisters(ctx: Ctx, parts: Parts): Promise<void> {
     parts.db,
     rows.map(({id}) => id),
   )
-  const toBegin = canSome(ability, 'keep', 'Register') && !rows.some((row) => row.year === year) ? year : null
+  const isBegun = firstKinds.every(({code}) => rows.some((row) => row.year === year && row.code === code))
+  const toBegin = canSome(ability, 'keep', 'Register') && !isBegun ? year : null
   show(ctx, parts, 'register/index', registersPage({rows, counts, toBegin}, ability, ctx.state.lang, wordsFor(ctx)))
 }
 

@@ -3,13 +3,9 @@ import {visible} from '../access/visible.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import {lockRow, upsert} from '../db/dialect.ts'
 import {newId} from '../ids.ts'
-import type {
-  NumberState,
-  RegisterKindTable,
-  RegisterNumberTable,
-  RegisterOutsideTable,
-  RegisterTable,
-} from './tables.ts'
+import {ownPapers, withPapers} from './outside.store.ts'
+import {orderRegister} from './register.ts'
+import type {NumberState, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
 export type RegisterRow = RegisterTable & Pick<RegisterKindTable, 'code' | 'nameTh' | 'nameEn'>
 
@@ -27,12 +23,14 @@ export const visibleRegisters = (db: Reader, ability: Ability): Promise<Register
     .orderBy('register.year', 'desc')
     .orderBy('registerKind.id')
     .execute()
+    .then((rows) => Promise.all(rows.map((row) => withPapers(db, row))))
 
 export const visibleRegister = (db: Reader, ability: Ability, id: string): Promise<RegisterRow | undefined> =>
   withKind(db)
     .where('register.id', '=', id)
     .where(visible(ability, 'read', 'Register', 'register'))
     .executeTakeFirst()
+    .then((row) => row && withPapers(db, row))
 
 export const visibleRegisterIds = (db: Reader, ability: Ability) =>
   db
@@ -67,22 +65,29 @@ export async function settledKind(
 /**
  * The register of a kind and year, created if there is none, and locked so that numbers are given one after another.
  */
-export async function heldRegister(db: Writer, {id, unitId}: RegisterKindTable, year: number): Promise<RegisterTable> {
+export async function heldRegister(
+  db: Writer,
+  {id, unitId, code}: RegisterKindTable,
+  year: number,
+): Promise<RegisterTable> {
   const row = {id: newId(), kindId: id, unitId, year, begunAfter: 0, lastNumber: 0, version: 1}
   await upsert(db, 'register', row, ['kindId', 'year'], {year}).execute()
-  return lockRow(
+  const held = await lockRow(
     db,
     db.selectFrom('register').selectAll().where('kindId', '=', id).where('year', '=', year),
   ).executeTakeFirstOrThrow()
+  return withPapers(db, {...held, code})
 }
 
 export const lockedRegister = (db: Writer, id: string): Promise<RegisterTable | undefined> =>
-  lockRow(db, db.selectFrom('register').selectAll().where('id', '=', id)).executeTakeFirst()
+  lockRow(db, db.selectFrom('register').selectAll().where('id', '=', id))
+    .executeTakeFirst()
+    .then((row) => row && withPapers(db, row))
 
-export const updateRegister = (db: Writer, {id, version}: RegisterTable, changes: Partial<RegisterTable>) =>
+export const updateRegister = (db: Writer, {id, version, begunAfter}: RegisterTable, changes: Partial<RegisterTable>) =>
   db
     .updateTable('register')
-    .set({...changes, version: version + 1})
+    .set({begunAfter, ...changes, version: version + 1})
     .where('id', '=', id)
     .execute()
 
@@ -129,23 +134,15 @@ export async function countsOf(db: Reader, ids: string[]): Promise<Map<string, M
   return counts
 }
 
-export const outsideNumber = (
-  db: Reader,
-  {unitId, issuer, year, number}: Pick<RegisterOutsideTable, 'unitId' | 'issuer' | 'year' | 'number'>,
-): Promise<RegisterOutsideTable | undefined> =>
-  db
-    .selectFrom('registerOutside')
-    .selectAll()
-    .where('unitId', '=', unitId)
-    .where('issuer', '=', issuer)
+/** The number that the province's next order of a year would get. */
+export async function nextOrderNumber(db: Reader, unitId: string, year: number): Promise<number> {
+  const register = await withKind(db)
+    .where('register.unitId', '=', unitId)
+    .where('code', '=', orderRegister)
     .where('year', '=', year)
-    .where('number', '=', number)
     .executeTakeFirst()
-
-export const insertOutside = (db: Writer, row: RegisterOutsideTable) => db.insertInto('registerOutside').values(row)
-
-export const deleteOutside = (db: Writer, subject: string, subjectId: string) =>
-  db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()
+  return Math.max(register?.lastNumber ?? 0, ...(await ownPapers(db, unitId, year)).keys()) + 1
+}
 
 /** The province whose registers an ability keeps; null where there is none. */
 export async function keptProvince(db: Reader, ability: Ability): Promise<string | null> {

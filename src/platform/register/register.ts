@@ -2,6 +2,8 @@
 import {z} from 'zod'
 import {optionalText, requiredText, thaiDate, wholeNumber} from '../http/fields.ts'
 import {buddhistOffset, type Day, yearOf} from '../thai/day.ts'
+import {plainNumber} from '../thai/digits.ts'
+import {searchText} from '../thai/search-key.ts'
 
 export const registersAddress = '/registers'
 export const registerAddress = (id: string): string => `${registersAddress}/${id}`
@@ -25,8 +27,34 @@ const highest = 999_999
 /** The year whose register a day belongs to: the calendar year, in the Buddhist Era. */
 export const registerYear = (day: Day): number => yearOf(day) + buddhistOffset
 
-/** The number as written on the paper: `12/2570`. */
-export const writtenNumber = ({number, year}: {number: number | string; year: number}): string => `${number}/${year}`
+/** The number as written on the paper: `12/2570`. Earlier versions stored some numbers together with their year. */
+export const writtenNumber = ({number, year}: {number: number | string; year: number}): string =>
+  String(number).endsWith(`/${year}`) ? String(number) : `${number}/${year}`
+
+/** The years that a paper's number may be of. */
+export const paperYears = {from: 2480, to: 2700}
+
+/**
+ * A number as typed from a paper, `ที่ ๒๔๕/๒๕๗๐`, taken apart. What follows the last stroke belongs to the number unless
+ * it can be a year, as in `มท 0208/145`.
+ */
+export function readPaperNumber(text: string): {number: string; year: number | null} {
+  const typed = plainNumber(text)
+    .replace(/^(?:เลข)?ที่ ?(?=.)/, '')
+    .replace(/ ?\/ ?/g, '/')
+  const [, number = '', end = ''] = /^(.+)\/(?:พ\.ศ\. ?)?(\d{4}|\d{2})$/.exec(typed) ?? []
+  // after a plain number, a year may also have two digits or be of the Christian era
+  const offsets = /^\d+$/.test(number) ? [0, buddhistOffset, 2500] : [0]
+  const year = offsets
+    .map((offset) => Number(end) + offset)
+    .find((each) => each >= paperYears.from && each <= paperYears.to)
+  return year === undefined ? {number: typed, year: null} : {number, year}
+}
+
+const bareIssuer = (name: string): string => searchText(name).replace(/^(คำสั่ง)?(ผู้ว่าราชการ)?(จังหวัด|จ\.)?/, '')
+
+/** Whether two papers come from the same office. The governor's are those of his province. */
+export const sameIssuer = (a: string, b: string): boolean => bareIssuer(a) === bareIssuer(b)
 
 export const newReservation = z.object({
   count: wholeNumber(1, 50),

@@ -5,7 +5,7 @@ import type {Message} from '../../../platform/refusal.ts'
 import type {Work} from '../../../platform/work.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {linesOf, officialsByIds} from '../order.store.ts'
-import {undoes} from '../order.ts'
+import {undoes, writtenOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {actsAs, lastDay, overlapProblems, powerOf} from './acting.ts'
 
@@ -90,7 +90,7 @@ export async function givePower(work: Work, order: OrderTable): Promise<void> {
       agencies: JSON.stringify(power.agencies.length === 0 ? [line.toUnitId] : power.agencies),
       fromDay: order.effectiveOn,
       toDay: lastDay(line, row),
-      orderNumber: `${order.issuer} ที่ ${order.number}/${order.numberYear}`,
+      orderNumber: `${order.issuer} ที่ ${writtenOrder(order)}`,
       orderedOn: order.orderedOn ?? order.effectiveOn,
       orderId: order.id,
       awaitsSecond: deciders === null || deciders.includes(accountId) ? 1 : 0,

@@ -33,8 +33,8 @@ function headFields(correctable: readonly OrderTable[], t: Translate): FieldDefi
 const paperFields = (t: Translate): FieldDefinition[] => [
   field('issuer', 'text', {help: 'order.issuerHelp', max: 200}),
   powerField(t),
-  field('number', 'text', {max: 40, width: 'short'}),
-  field('numberYear', 'number'),
+  field('number', 'text', {max: 40, width: 'medium', help: 'order.numberHelp'}),
+  field('numberYear', 'number', {help: 'order.numberYearHelp', optional: true}),
   field('orderedOn', 'date'),
   field('signedByName', 'text', {max: 200}),
   field('signedByPost', 'text', {max: 200}),
@@ -87,7 +87,8 @@ export function headingForm(order: OrderTable, correctable: readonly OrderTable[
     correctsOrderId: order.correctsOrderId ?? '',
     secret: order.secret === 1 ? 'yes' : '',
     issuer: order.issuer,
-    number: order.number ?? '',
+    // with its year, so that what follows a stroke of its own is not taken for one
+    number: (order.number?.includes('/') ? writtenOrder(order) : order.number) ?? '',
     numberYear: String(order.numberYear ?? ''),
     orderedOn: day(order.orderedOn),
     signedByName: order.signedByName ?? '',

@@ -7,11 +7,11 @@ import {
   flag,
   optionalChoice,
   optionalText,
+  optionalWholeNumber,
   requiredText,
   thaiDate,
-  wholeNumber,
 } from '../../../platform/http/fields.ts'
-import {arabicDigits} from '../../../platform/thai/digits.ts'
+import {paperYears, readPaperNumber} from '../../../platform/register/index.ts'
 import {type OrderKind, type OrderOrigin, orderKinds, orderPowers, undoes, version} from '../order.ts'
 
 const head = {
@@ -32,25 +32,44 @@ export type NewOrder = z.output<typeof newOrder>
 const paper = {
   issuer: requiredText(200),
   orderedBy: optionalChoice(orderPowers).optional(),
-  number: requiredText(40).transform(arabicDigits),
-  numberYear: wholeNumber(2480, 2700),
+  number: requiredText(40).transform(readPaperNumber),
+  numberYear: optionalWholeNumber(paperYears.from, paperYears.to),
   orderedOn: thaiDate(),
   signedByName: requiredText(200),
   signedByPost: requiredText(200),
 }
 
-/** An order of another office, as written on its paper. */
-export const recordedOrder = alsoBetween(z.object({kind: choice(orderKinds), ...head, ...paper}), correctsSomething)
-export type RecordedOrder = z.output<typeof recordedOrder>
+type Numbered = {number: ReturnType<typeof readPaperNumber>; numberYear: number | null}
 
-type Paper = {[field in keyof typeof paper]: z.output<(typeof paper)[field]>}
+/** The year may be typed with the number, in its own field, or in both alike. */
+function yearProblems({number, numberYear}: Partial<Numbered>) {
+  if (number?.year && numberYear && number.year !== numberYear)
+    return [problemAt('number', 'order.problem.otherYear', {typed: number.year, year: numberYear})]
+  return numberYear === null && !number?.year ? [problemAt('numberYear', 'form.required')] : []
+}
+
+const withYear = <Given extends Numbered>({number: {number, year}, numberYear, ...rest}: Given) => ({
+  ...rest,
+  number,
+  numberYear: numberYear ?? year ?? 0,
+})
+
+/** An order of another office, as written on its paper. */
+export const recordedOrder = alsoBetween(z.object({kind: choice(orderKinds), ...head, ...paper}), (given) => [
+  ...correctsSomething(given),
+  ...yearProblems(given),
+]).transform(withYear)
+export type RecordedOrder = z.output<typeof recordedOrder>
 
 /** The form for the heading of a draft. For a recorded order it includes what its paper says. */
 export const headingOf = (kind: OrderKind, origin: OrderOrigin): z.ZodType<OrderHeading> =>
-  alsoBetween(z.object({...head, ...(origin === 'recorded' ? paper : {}), version}), (given) =>
-    correctsSomething({kind, ...given}),
-  ) as unknown as z.ZodType<OrderHeading>
-export type OrderHeading = Omit<NewOrder, 'kind'> & Partial<Paper> & {version: number}
+  origin === 'own'
+    ? alsoBetween(z.object({...head, version}), (given) => correctsSomething({kind, ...given}))
+    : alsoBetween(z.object({...head, ...paper, version}), (given) => [
+        ...correctsSomething({kind, ...given}),
+        ...yearProblems(given),
+      ]).transform(withYear)
+export type OrderHeading = Omit<NewOrder & Partial<RecordedOrder>, 'kind'> & {version: number}
 
 export const orderDiscard = z.object({version, reason: requiredText(2000)})
 export type OrderDiscard = z.output<typeof orderDiscard>

@@ -12,7 +12,7 @@ import {type DatedKind, datedTables} from '../../official/official-file.store.ts
 import {derivedAnew, type OfficialRow} from '../../official/official-row.ts'
 import {overwriteRows} from '../../official/official-write.store.ts'
 import {linesOf, orders} from '../order.store.ts'
-import {backOn, kindsWritten, type LineProblem} from '../order.ts'
+import {backOn, kindsWritten, type LineProblem, writtenOrder} from '../order.ts'
 import {restingOnRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
@@ -143,7 +143,7 @@ async function ordersOfRows(db: Reader, officialIds: string[]): Promise<Map<stri
       .where('order.state', '=', 'applied')
       .execute()
     for (const {id, backId, number, numberYear, subject} of rows)
-      for (const row of [id, backId]) found.set(row, number ? `${number}/${numberYear}` : subject)
+      for (const row of [id, backId]) found.set(row, writtenOrder({number, numberYear}) ?? subject)
   })
   return found
 }

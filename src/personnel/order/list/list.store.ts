@@ -53,7 +53,7 @@ function numberSaid(text: string, where: ExpressionBuilder<Database, 'personnelO
   const written = plainNumber(text)
   const [, number, year] = /^(.+)\/(\d{4})$/.exec(written) ?? []
   if (number === undefined) return [matches(where.ref('number'), written)]
-  return [where.and([where('number', '=', number.trim()), where('numberYear', '=', Number(year))])]
+  return [where.and([where('number', 'in', [number.trim(), written]), where('numberYear', '=', Number(year))])]
 }
 
 /** Newest first, at most `limit` after a place. */

@@ -15,7 +15,7 @@ import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
 import {linesOf, officialsByIds, orderById} from '../order.store.ts'
-import {kindsOfAction, orderAddress} from '../order.ts'
+import {kindsOfAction, orderAddress, writtenOrder} from '../order.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
@@ -149,9 +149,7 @@ function paperOf(order: OrderTable, items: Item[], original: OrderTable | undefi
   const kind = words(`order.kind.${order.kind}`)
   const [only] = items
   const written = `ที่ ${number ?? dots} / ${numberYear ?? dots}`
-  const undone = original
-    ? `คำสั่ง${original.issuer} ที่ ${original.number}/${original.numberYear} เรื่อง ${original.subject}`
-    : ''
+  const undone = original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
   const said =
     items.length > 1
       ? `${kind}บุคลากร จำนวน ${items.length} ราย ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`

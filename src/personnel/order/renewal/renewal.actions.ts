@@ -7,6 +7,7 @@ import {contractsOf, supersedeEntry} from '../../entry/entry.store.ts'
 import {addedRow} from '../../entry/entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
+import {writtenOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {obstacleOf, renewalOf} from './renewal.ts'
 
@@ -50,7 +51,7 @@ export async function renewContracts(
   )
   const rows = renewals.map((line) => {
     const before = contracts.get(line.officialId)?.at(-1)?.details ?? {payGroup: null, insured: null}
-    const contractNumber = renewalOf(line)?.contractNumber ?? `${order.number}/${order.numberYear}`
+    const contractNumber = renewalOf(line)?.contractNumber ?? writtenOrder(order)
     return {line, details: {...before, contractNumber}}
   })
   await insertMany(
