@@ -38,14 +38,17 @@ const entriesBegun = `select ${columns} from official_entry
   where official_id = ? and (coalesce(valid_from, '') <= ? or kind = 'name')`
 
 /** The valid contracts of each of these officials, in order of their days. */
-export async function contractsOf(db: Reader, officialIds: string[]): Promise<Map<string, Entry[]>> {
+export const contractsOf = (db: Reader, officialIds: string[]) => entriesOfKind(db, officialIds, 'contract')
+
+/** The same for any kind of entry. */
+export async function entriesOfKind(db: Reader, officialIds: string[], kind: string): Promise<Map<string, Entry[]>> {
   const found: Entry[] = []
   await inBatches(officialIds, async (batch) => {
     const rows = await db
       .selectFrom('officialEntry')
       .selectAll()
       .where('officialId', 'in', batch)
-      .where('kind', '=', 'contract')
+      .where('kind', '=', kind)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
       .execute()

@@ -47,6 +47,9 @@ export const orderLines = withEvents('personnelOrderLine', {
     toPositionTitle: 'positionTitle',
     toPositionType: 'positionType',
     toPositionLevel: 'positionLevel',
+    toDepartment: 'department',
+    toRegisterKeeper: 'registerKeeper',
+    toPayer: 'payer',
     untilOn: 'toDay',
   },
   // not every reader of an order may see what its people are paid; the power or contract that a line gives has events

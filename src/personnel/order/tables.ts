@@ -62,6 +62,10 @@ export type OrderLineTable = {
   toPositionTitle: string | null
   toPositionType: string | null
   toPositionLevel: string | null
+  /** Where the official belongs afterwards, if the register of posts does not say it. */
+  toDepartment: string | null
+  toRegisterKeeper: string | null
+  toPayer: string | null
   /** In satang a month. */
   toSalary: number | null
   untilOn: Day | null

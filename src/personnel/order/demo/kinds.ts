@@ -159,7 +159,8 @@ const vacancy = ({db}: Parts): Promise<Post | undefined> =>
 async function transferred(house: House): Promise<void> {
   const {today, next, province} = house
   const row = next()
-  const line = {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle}
+  const belongs = {toDepartment: 'กรมการปกครอง', toRegisterKeeper: 'กรมการปกครอง', toPayer: 'กรมการปกครอง'}
+  const line = {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle, ...belongs}
   await recorded(house, paperOf('transfer', addDays(today, -18), {orderedBy: 'department', issuer: 'กรมการปกครอง'}), [
     line,
   ])

@@ -18,6 +18,9 @@ import {dueOrders, linesOf, markLines, orderById, orderLines, orders} from '../o
 import {backOn, kindsWritten, type LineProblem, leaves, undoes} from '../order.ts'
 import {renewContracts} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {writeTransfers} from '../transfer/transfer.actions.ts'
+import {transfersOf} from '../transfer/transfer.store.ts'
+import type {Transfer} from '../transfer/transfer.ts'
 import {problemsOfLines, valuesAfter} from './effect.ts'
 import {undoOrder} from './undo.actions.ts'
 
@@ -54,14 +57,25 @@ export async function applyOrder(work: Work, id: string): Promise<void> {
   )
   const problems = await problemsOfLines(work.db, order, named, officials)
   if (problems.length > 0) throw new HeldUp(problems)
+  for (const {row, next} of await carryOut(work, order, named, officials)) work.record(changeOf(order, row, next))
+  await markLines(work.db, order.id, work.now)
+  const after = {effectiveOn: order.effectiveOn, lines: named.length}
+  await orders.change(work, order, {state: 'applied', appliedAt: work.now, heldUp: null}, 'applied', {after})
+}
+
+/** Writes what lines without problems do. @returns each file before and after, for the caller to tell */
+export async function carryOut(
+  work: Work,
+  order: OrderTable,
+  named: readonly OrderLineTable[],
+  officials: ReadonlyMap<string, OfficialRow>,
+) {
   const lines = await withPosts(work.db, named, officials)
-  await write(work, order, lines, officials)
+  const changes = await write(work, order, lines, officials)
   const leaving = lines.filter(({action}) => leaves(action)).map(({officialId}) => officialId)
   await endOfOfficials(work, leaving, order.effectiveOn)
   if (lines.some(({action}) => action === 'renew')) await renewContracts(work, order, lines, officials)
-  await markLines(work.db, order.id, work.now)
-  const after = {effectiveOn: order.effectiveOn, lines: lines.length}
-  await orders.change(work, order, {state: 'applied', appliedAt: work.now, heldUp: null}, 'applied', {after})
+  return changes
 }
 
 /** Thrown when an order cannot be applied on its day. Nothing of it is written. */
@@ -82,15 +96,11 @@ export async function holdUp(work: Work, id: string, problems: LineProblem[]): P
   await orders.change(work, order, {heldUp: said}, 'held-up')
 }
 
-async function write(
-  work: Work,
-  order: OrderTable,
-  lines: OrderLineTable[],
-  held: ReadonlyMap<string, OfficialRow>,
-): Promise<void> {
+async function write(work: Work, order: OrderTable, lines: OrderLineTable[], held: ReadonlyMap<string, OfficialRow>) {
+  const transfers = await transfersOf(work.db, order, lines)
   const changes = lines.flatMap((line) => {
     const row = held.get(line.officialId)
-    return row ? [{line, row, next: rowAfter(work, order, line, row)}] : []
+    return row ? [{line, row, next: rowAfter(work, order, line, row, transfers.get(line.id))}] : []
   })
   for (const kind of Object.keys(datedTables) as DatedKind[]) {
     const said = changes.filter(({line}) => kindsWritten(line).includes(kind))
@@ -118,7 +128,8 @@ async function write(
       await orderLines.update(work, line, {heldBefore: JSON.stringify({onProbationSince: row.onProbationSince})})
       await keepCircumstances(work.db, row, next, {id: line.id, untilDay: order.effectiveOn, now: work.now})
     }
-  for (const {row, next} of changes) work.record(changeOf(order, row, next))
+  await writeTransfers(work, order, changes, transfers)
+  return changes
 }
 
 /** The values that a dated row of this kind holds. */
@@ -136,8 +147,18 @@ const datedRow = (work: Work, id: string, officialId: string, validFrom: string,
   supersededAt: null,
 })
 
-function rowAfter(work: Work, {effectiveOn}: OrderTable, line: OrderLineTable, row: OfficialRow): OfficialRow {
-  const values = valuesAfter(line, row, effectiveOn)
+function rowAfter(
+  work: Work,
+  {effectiveOn}: OrderTable,
+  line: OrderLineTable,
+  row: OfficialRow,
+  transfer?: Transfer,
+): OfficialRow {
+  const values = valuesAfter(
+    line,
+    transfer?.leavesPost ? {...row, positionId: null, positionNumber: null} : row,
+    effectiveOn,
+  )
   return {
     ...row,
     ...valuesOf(values),

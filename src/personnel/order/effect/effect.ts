@@ -19,6 +19,7 @@ import {
 } from '../order.ts'
 import {renewalProblems} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {transferQuestions} from '../transfer/transfer.store.ts'
 import {restingOn} from './undo.actions.ts'
 
 type Values = OfficialValues & {positionId: string | null}
@@ -100,7 +101,10 @@ export async function problemsOfLines(
   return byLine(lines, found)
 }
 
-const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<string, Message[]>[]): LineProblem[] =>
+export const byLine = (
+  lines: readonly OrderLineTable[],
+  found: readonly ReadonlyMap<string, Message[]>[],
+): LineProblem[] =>
   lines.flatMap(({id: lineId, place, officialId}) => {
     const problems = found.flatMap((each) => each.get(lineId) ?? [])
     return problems.length > 0 ? [{lineId, place, officialId, problems}] : []
@@ -113,6 +117,12 @@ const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<st
  */
 export async function problemsBefore(db: Reader, order: OrderTable): Promise<LineProblem[]> {
   const lines = await linesOf(db, order.id)
+  // only a draft is asked: its lines can still be answered, also those that came from a workbook
+  const open = order.state === 'draft' ? byLine(lines, [await transferQuestions(db, order, lines)]) : []
+  return [...(await obstaclesOf(db, order, lines)), ...open]
+}
+
+async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[]): Promise<LineProblem[]> {
   if (!undoes(order.kind)) return problemsOfLines(db, order, lines)
   const original = await orderById(db, order.correctsOrderId ?? '')
   const resting = original?.state === 'applied' ? await restingOn(db, await linesOf(db, original.id)) : []

@@ -15,6 +15,7 @@ import {linesOf, orders} from '../order.store.ts'
 import {backOn, kindsWritten, type LineProblem, writtenOrder} from '../order.ts'
 import {restingOnRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {undoTransfers} from '../transfer/transfer.actions.ts'
 
 const kinds = Object.keys(datedTables) as DatedKind[]
 
@@ -25,16 +26,21 @@ export async function undoOrder(work: Work, {id}: OrderTable, by: OrderTable): P
   if (order.state === 'applied') {
     const problems = await restingOn(work.db, lines)
     if (problems.length > 0) return problems
-    await restore(work, order, lines, by)
+    for (const {row, next} of await takeBack(work, lines, by.subject)) {
+      const {before, after} = fieldsChanged(row, next)
+      work.record({...happened('order-undone', next), before, after: {...after, orderId: order.id}})
+    }
   }
   await orders.change(work, order, {state: 'cancelled'}, by.kind === 'correct' ? 'corrected' : 'cancelled')
   return []
 }
 
-async function restore(work: Work, order: OrderTable, lines: OrderLineTable[], by: OrderTable): Promise<void> {
+/** Takes back what these lines wrote. @returns each file before and after, for the caller to tell */
+export async function takeBack(work: Work, lines: readonly OrderLineTable[], reason: string) {
   const ids = lines.map(({officialId}) => officialId)
   const held = await officialsHeld(work.db, ids)
-  await undoRenewals(work, lines, by, held)
+  await undoRenewals(work, lines, reason, held)
+  await undoTransfers(work, lines, reason, held)
   const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)
   await supersedeCircumstances(work.db, passed, work.now)
   for (const kind of kinds) {
@@ -49,10 +55,7 @@ async function restore(work: Work, order: OrderTable, lines: OrderLineTable[], b
     return row ? [{row, next: rowBefore(work, line, row, holding)}] : []
   })
   await overwriteRows(work.db, changes)
-  for (const {row, next} of changes) {
-    const {before, after} = fieldsChanged(row, next)
-    work.record({...happened('order-undone', next), before, after: {...after, orderId: order.id}})
-  }
+  return changes
 }
 
 const restored = {

@@ -66,6 +66,9 @@ function valuesOf(row: OrderLineTable): Values {
     toPositionNumber: row.toPositionNumber ?? '',
     toPositionType: row.toPositionType ?? '',
     toPositionLevel: row.toPositionLevel ?? '',
+    toDepartment: row.toDepartment ?? '',
+    toRegisterKeeper: row.toRegisterKeeper ?? '',
+    toPayer: row.toPayer ?? '',
     toSalary: money(row.toSalary),
     untilOn: row.untilOn === null ? '' : formatDay(row.untilOn, 'th', 'numeric'),
     consent: answered(row.consent),
@@ -82,12 +85,14 @@ function valuesOf(row: OrderLineTable): Values {
 }
 
 const posting = ['toUnitId', 'toPositionTitle', 'toPositionNumber', 'toPositionType', 'toPositionLevel', 'consent']
+const belonging = ['toDepartment', 'toRegisterKeeper', 'toPayer']
 
 /** The fields that this kind of order can have. */
 function asked(fields: readonly FieldDefinition[], does: OrderAction | null): FieldDefinition[] {
   const kinds = does === null ? [] : kindsOfAction[does]
   const says = (name: string): boolean => {
     if (posting.includes(name)) return kinds.includes('posting')
+    if (belonging.includes(name)) return does === 'transfer'
     if (name === 'toSalary') return kinds.includes('salary')
     return name !== 'untilOn' || does === 'second'
   }
@@ -110,6 +115,7 @@ export function lineForm(order: OrderTable, does: OrderAction | null, found: Lin
     line('toPositionNumber', 'text', {max: 60}),
     line('toPositionType', 'select', {options: chosen(positionTypes)}),
     line('toPositionLevel', 'select', {options: chosen(positionLevels)}),
+    ...belonging.map((name) => line(name, 'text', {max: 200, help: 'order.line.belongingHelp'})),
     line('toSalary', 'money', {optional: does !== 'salary'}),
     line('untilOn', 'date', {help: 'order.line.untilHelp'}),
     consentField(t),

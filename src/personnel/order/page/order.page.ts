@@ -1,5 +1,3 @@
-// The page of an order: what each line changes, its state, and what the reader may do next.
-import {can} from '../../../platform/access/ability.ts'
 import {decisionAddress} from '../../../platform/decision/index.ts'
 import {confirmButton} from '../../../platform/http/form-page.ts'
 import {type Lang, type Translate, translator} from '../../../platform/messages/index.ts'
@@ -8,37 +6,27 @@ import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import {fullName} from '../../../platform/thai/person-name.ts'
 import type {TimelineEvent} from '../../../platform/trail/index.ts'
 import type {Caller} from '../../../platform/work.ts'
-import {officialAddress, postName} from '../../official/official.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import type {PostingColumns} from '../../tables.ts'
-import type {Directory} from '../../unit/unit-directory.ts'
-import {powerWords} from '../acting/acting.ts'
 import {annexesAddress} from '../annex/annex.ts'
 import {mayDraft} from '../order.actions.ts'
-import {type LineProblem, linesShown, orderAddress, ordersAddress, stateBadge, undoes, writtenOrder} from '../order.ts'
-import {type Eve, newPost} from '../paper/paper.page.ts'
-import {renewalWords} from '../renewal/renewal.ts'
+import {type LineProblem, linesShown, orderAddress, ordersAddress, stateBadge, writtenOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
 
 export const problemsShown = 20
 
-export type OrderRead = {
-  order: OrderTable
+export type OrderRead = LinesRead & {
   /** Which lines to show: those with this part of a name, after this place. */
   asked: {q: string; after: number}
   /** One line more than the page shows tells that there is another page. */
   lines: OrderLineTable[]
   count: number
   people: ReadonlyMap<string, OfficialRow>
-  eve: Eve
   /** Whether people can be added from a workbook. */
   listed: boolean
-  directory: Directory
   /** Whether the order changes the reader's own file; then he may not discard the draft. */
   aboutReader: boolean
   problems: LineProblem[]
-  /** Lines with a salary below the present one, if that calls for a warning. */
-  payingLess: {id: string; place: number; officialId: string}[]
   original: OrderTable | undefined
   files: object[]
   panels: Panel[]
@@ -158,9 +146,6 @@ function payNoticeOf({order, lines, payingLess, people}: OrderRead, ability: Cal
   }
 }
 
-const seesPayOf = (ability: Caller['ability'], row: OfficialRow): boolean =>
-  can(ability, 'read', 'Official', row, 'salary')
-
 function factsOf(order: OrderTable, original: OrderTable | undefined, lang: Lang, t: Translate) {
   const fact = (label: string, value: string | null, href: string | null = null) => ({
     label: t(`order.${label}`),
@@ -183,61 +168,4 @@ function factsOf(order: OrderTable, original: OrderTable | undefined, lang: Lang
     ...(order.decisionId ? [fact('decision', t('order.decision'), decisionAddress(order.decisionId))] : []),
     fact('by', order.recordedByName),
   ]
-}
-
-/** `may`: the reader may change or remove the line. */
-type Reading = {ability: Caller['ability']; may: boolean; lang: Lang; t: Translate}
-
-function lineItem(line: OrderLineTable, row: OfficialRow | undefined, read: OrderRead, reading: Reading) {
-  const {directory, order, payingLess, eve} = read
-  const {ability, may, t} = reading
-  const name = row ? fullName(row) : ''
-  const mayFile = row !== undefined && can(ability, 'read', 'Official', row)
-  const seesPay = row !== undefined && seesPayOf(ability, row)
-  const unit = (id: string | null) => (id === null ? null : (directory.get(id)?.label ?? null))
-  const pay =
-    line.toSalary === null
-      ? null
-      : seesPay
-        ? t('order.changeOf.salary', {salary: line.toSalary})
-        : t('order.hiddenSalary')
-  const posting = (eve.postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
-  const before = undoes(order.kind) ? [] : [postName(posting), unit(posting.unitId ?? null)]
-  const salary = eve.salaries.get(line.officialId)?.salary ?? null
-  const payBefore = before.length > 0 && line.toSalary !== null && seesPay ? salary : null
-  return {
-    id: line.id,
-    place: line.place,
-    name,
-    href: mayFile ? officialAddress(line.officialId) : null,
-    action: t(`order.kind.${line.action}`),
-    before: [
-      before.filter(Boolean).join(' '),
-      payBefore === null ? null : t('order.changeOf.salary', {salary: payBefore}),
-    ]
-      .filter(Boolean)
-      .join(' · '),
-    after: [
-      newPost(line, row ?? {}),
-      line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
-      powerWords(line, unit(line.toUnitId) ?? '', t) ?? unit(line.toUnitId),
-      renewalWords(line, t),
-      pay,
-      line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
-    ]
-      .filter(Boolean)
-      .join(' · '),
-    warning: seesPay && payingLess.some(({id}) => id === line.id) ? t('order.paysLess') : null,
-    change: may ? `${orderAddress(order.id)}/lines/${line.id}/change` : null,
-    removal: may
-      ? confirmButton(
-          {
-            action: `${orderAddress(order.id)}/lines/${line.id}/removal`,
-            label: t('order.line.remove'),
-            what: t('order.line.removeWhat', {name}),
-          },
-          t,
-        )
-      : null,
-  }
 }

@@ -14,6 +14,7 @@ import {actionSaid, countLines, linesAfter, linesPayingLess, officialsByIds, ord
 import {type LineProblem, linesShown, undoes} from '../order.ts'
 import {onEveOf} from '../paper/paper.page.ts'
 import type {OrderTable} from '../tables.ts'
+import {belongingsAfter} from '../transfer/transfer.store.ts'
 import {type OrderRead, orderPage, problemsShown} from './order.page.ts'
 
 const penalty = /ลงโทษ|(ตัด|ลด)เงินเดือน/
@@ -47,6 +48,7 @@ export async function orderShown(
     count: (await countLines(db, [order.id])).get(order.id) ?? 0,
     people: await officialsByIds(db, [...new Set(named)]),
     eve: await onEveOf(db, lines, order),
+    belongings: await belongingsAfter(db, order, lines),
     listed: await isListed(db, order),
     directory: await directoryFor(db, ability),
     aboutReader: await isAboutOneself(db, caller.actor, order),

@@ -74,13 +74,13 @@ export async function renewContracts(
 export async function undoRenewals(
   work: Work,
   lines: readonly OrderLineTable[],
-  by: OrderTable,
+  reason: string,
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<void> {
   for (const {id, officialId} of lines.filter(isRenewal)) {
-    await supersedeEntry(work.db, id, {at: work.now, name: work.actor.name, removed: {reason: by.subject}})
+    await supersedeEntry(work.db, id, {at: work.now, name: work.actor.name, removed: {reason}})
     const unitId = people.get(officialId)?.unitId ?? null
-    work.record({...entryEvent('removed', {entryId: id, kind}, unitId), reason: by.subject})
+    work.record({...entryEvent('removed', {entryId: id, kind}, unitId), reason})
   }
 }
 

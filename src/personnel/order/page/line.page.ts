@@ -1,0 +1,87 @@
+// One line on the page of an order: what was, what it changes, and what the reader may do with it.
+import {can} from '../../../platform/access/ability.ts'
+import {confirmButton} from '../../../platform/http/form-page.ts'
+import type {Lang, Translate} from '../../../platform/messages/index.ts'
+import {fullName} from '../../../platform/thai/person-name.ts'
+import type {Caller} from '../../../platform/work.ts'
+import {officialAddress, postName} from '../../official/official.ts'
+import type {OfficialRow} from '../../official/official-row.ts'
+import type {PostingColumns} from '../../tables.ts'
+import type {Directory} from '../../unit/unit-directory.ts'
+import {powerWords} from '../acting/acting.ts'
+import {orderAddress, undoes} from '../order.ts'
+import {type Eve, newPost} from '../paper/paper.page.ts'
+import {renewalWords} from '../renewal/renewal.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {type Belonging, belongingWords} from '../transfer/transfer.ts'
+
+export type LinesRead = {
+  order: OrderTable
+  eve: Eve
+  directory: Directory
+  /** Lines with a salary below the present one, if that calls for a warning. */
+  payingLess: {id: string; place: number; officialId: string}[]
+  /** By line, for those who go to another department. */
+  belongings: ReadonlyMap<string, Belonging>
+}
+
+export const seesPayOf = (ability: Caller['ability'], row: OfficialRow): boolean =>
+  can(ability, 'read', 'Official', row, 'salary')
+
+/** `may`: the reader may change or remove the line. */
+type Reading = {ability: Caller['ability']; may: boolean; lang: Lang; t: Translate}
+
+export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, read: LinesRead, reading: Reading) {
+  const {directory, order, payingLess, eve} = read
+  const {ability, may, t} = reading
+  const name = row ? fullName(row) : ''
+  const mayFile = row !== undefined && can(ability, 'read', 'Official', row)
+  const seesPay = row !== undefined && seesPayOf(ability, row)
+  const unit = (id: string | null) => (id === null ? null : (directory.get(id)?.label ?? null))
+  const pay =
+    line.toSalary === null
+      ? null
+      : seesPay
+        ? t('order.changeOf.salary', {salary: line.toSalary})
+        : t('order.hiddenSalary')
+  const posting = (eve.postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
+  const before = undoes(order.kind) ? [] : [postName(posting), unit(posting.unitId ?? null)]
+  const salary = eve.salaries.get(line.officialId)?.salary ?? null
+  const payBefore = before.length > 0 && line.toSalary !== null && seesPay ? salary : null
+  return {
+    id: line.id,
+    place: line.place,
+    name,
+    href: mayFile ? officialAddress(line.officialId) : null,
+    action: t(`order.kind.${line.action}`),
+    before: [
+      before.filter(Boolean).join(' '),
+      payBefore === null ? null : t('order.changeOf.salary', {salary: payBefore}),
+    ]
+      .filter(Boolean)
+      .join(' · '),
+    after: [
+      newPost(line, row ?? {}),
+      line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
+      powerWords(line, unit(line.toUnitId) ?? '', t) ?? unit(line.toUnitId),
+      ...belongingWords(read.belongings.get(line.id), t),
+      renewalWords(line, t),
+      pay,
+      line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
+    ]
+      .filter(Boolean)
+      .join(' · '),
+    warning: seesPay && payingLess.some(({id}) => id === line.id) ? t('order.paysLess') : null,
+    change: may ? `${orderAddress(order.id)}/lines/${line.id}/change` : null,
+    removal: may
+      ? confirmButton(
+          {
+            action: `${orderAddress(order.id)}/lines/${line.id}/removal`,
+            label: t('order.line.remove'),
+            what: t('order.line.removeWhat', {name}),
+          },
+          t,
+        )
+      : null,
+  }
+}

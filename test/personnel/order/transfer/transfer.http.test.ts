@@ -1,0 +1,59 @@
+import test, {type ExecutionContext} from 'ava'
+import {entriesOfKind} from '../../../../src/personnel/entry/entry.store.ts'
+import {planJob, runJobs} from '../../../../src/platform/jobs/index.ts'
+import {hrDesk} from '../../../support/hr-desk.ts'
+import {positionInput} from '../../../support/positions.ts'
+
+const old = {department: 'กรมบัญชีกลาง', registerKeeper: 'กรมบัญชีกลาง', payer: 'กรมบัญชีกลาง'}
+const next = {ministry: 'กระทรวงมหาดไทย', department: 'กรมการปกครอง', registerKeeper: 'กองการเจ้าหน้าที่', payer: 'กองคลัง'}
+
+async function house(t: ExecutionContext) {
+  const desk = await hrDesk(t)
+  const {parts, official, send, named} = desk
+  t.is((await send(`/personnel/officials/${official.id}/entries/belonging/new`, old)).status, 303)
+  const toUnitId = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
+  const belongs = async () =>
+    (await entriesOfKind(parts.db, [official.id], 'belonging')).get(official.id)?.at(-1)?.details
+  const addPost = () => desk.hr.postJson('/personnel/positions', positionInput(toUnitId, {number: '55', ...next}))
+  return {...desk, toUnitId, belongs, addPost}
+}
+
+for (const kind of ['transfer', 'relocate'])
+  test(`a post of another department brings its keeper and payer, until the order is cancelled: ${kind}`, async (t) => {
+    const {addPost, inForce, belongs, record, enforce} = await house(t)
+    await addPost()
+    const at = await inForce({kind}, {toPositionNumber: '๕๕'})
+    t.like(await belongs(), next)
+    const {location} = await record({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
+    await enforce(location?.split('?')[0] ?? '')
+    t.like(await belongs(), old)
+  })
+
+test('without a post, the posts of the new office tell, and the old post is given up', async (t) => {
+  const {addPost, inForce, belongs, toUnitId, file} = await house(t)
+  await addPost()
+  await inForce({kind: 'transfer'}, {toUnitId})
+  t.like(await belongs(), next)
+  t.like(await file(), {unitId: toUnitId, positionNumber: null})
+})
+
+test('a transfer asks for what nothing tells', async (t) => {
+  const {draft, enforce, page, send, belongs, toUnitId} = await house(t)
+  const at = await draft({kind: 'transfer'}, {toUnitId})
+  t.is(await enforce(at), 422)
+  const {items} = (await page(at)).notice
+  t.is(items.length, 3)
+  await send(items[0].href, {toDepartment: next.department, toRegisterKeeper: next.registerKeeper, toPayer: next.payer})
+  t.is(await enforce(at), 303)
+  t.like(await belongs(), next)
+  t.regex((await page(at)).lines[0].after, /ผู้เบิกจ่ายเงินเดือน กองคลัง/)
+})
+
+test('a transfer that was issued without answers takes effect, and the old payer no longer stands', async (t) => {
+  const {parts, draft, belongs, toUnitId} = await house(t)
+  await draft({kind: 'transfer'}, {toUnitId})
+  await parts.db.updateTable('personnelOrder').set({state: 'in-force', issued: 1}).execute()
+  await planJob(parts.db, {kind: 'personnel.apply-orders'})
+  await runJobs(parts)
+  t.like(await belongs(), {ministry: next.ministry, payer: null})
+})
