@@ -6,6 +6,7 @@ import {importRoutes} from './import/import.routes.ts'
 import {officialFileRoutes} from './official/file/index.ts'
 import {officialRoutes} from './official/list/list.routes.ts'
 import {annexRoutes} from './order/annex/annex.routes.ts'
+import {orderCorrectionRoutes} from './order/correction/correction.routes.ts'
 import {draftRoutes} from './order/draft/draft.routes.ts'
 import {factsRoutes} from './order/facts/facts.routes.ts'
 import {orderLineRoutes} from './order/line/line.routes.ts'
@@ -40,6 +41,7 @@ export const routes: DefinePages = (router, parts) => {
   orderLineRoutes(router, parts)
   annexRoutes(router, parts)
   draftRoutes(router, parts)
+  orderCorrectionRoutes(router, parts)
   orderRoutes(router, parts)
   factsRoutes(router, parts)
 }

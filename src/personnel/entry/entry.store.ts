@@ -3,6 +3,7 @@ import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader, Writer} from '../../platform/db/database.ts'
+import {insertMany} from '../../platform/db/kept-insert.ts'
 import {askPlainly} from '../../platform/db/kept-query.ts'
 import {type Day, endOfTime} from '../../platform/thai/day.ts'
 import type {EntryTable} from '../tables.ts'
@@ -117,6 +118,24 @@ export const insertEntry = (db: Writer, {details, ...row}: Entry) =>
     .insertInto('officialEntry')
     .values({...row, details: JSON.stringify(details)})
     .execute()
+
+/** Writes the entries of an order. One that was taken back to be corrected goes on as its next version. */
+export const insertOrdered = (db: Writer, rows: EntryTable[]) =>
+  inBatches(rows, async (batch) => {
+    const ids = batch.map(({entryId}) => entryId)
+    const earlier = await db
+      .selectFrom('officialEntry')
+      .select(['entryId', 'version'])
+      .where('entryId', 'in', ids)
+      .orderBy('version')
+      .execute()
+    const last = new Map(earlier.map(({entryId, version}) => [entryId, version]))
+    await insertMany(
+      db,
+      'officialEntry',
+      batch.map((row) => ({...row, version: (last.get(row.entryId) ?? 0) + 1})),
+    )
+  })
 
 /** Marks a row as superseded. @returns whether it was still valid */
 export async function supersedeEntry(

@@ -90,7 +90,8 @@ async function printOrder(ctx: Ctx, parts: Parts): Promise<void> {
   await showIssued(ctx, parts, orderForm, order.id, {may: await paysSeen(parts.db, order, ctx.state.caller)})
 }
 
-async function drafted(ctx: Ctx, parts: Parts): Promise<OrderTable> {
+/** The order at this address, for those who make orders. @throws Refusal not-found, forbidden */
+export async function drafted(ctx: Ctx, parts: Parts): Promise<OrderTable> {
   const order = await orderOf(ctx, parts)
   if (!mayDraft(ctx.state.caller.ability, order.unitId)) throw forbidden()
   return order

@@ -8,7 +8,7 @@ import {mandateState, mandatesAddress} from './mandate.ts'
 export {confirmMandate, reachOf, recordMandate} from './mandate.actions.ts'
 export {type MandateRow, mandatesOf} from './mandate.store.ts'
 export {lastDayOf, type MandateState, mandateAddress, mandateState} from './mandate.ts'
-export {endByOrder, endOfOfficials, giveByOrder, mandatesBetween} from './mandate-by-order.ts'
+export {citeAnew, endByLines, endByOrder, endOfOfficials, giveByOrder, mandatesBetween} from './mandate-by-order.ts'
 
 export const mandates: Slice = {
   name: 'mandates',

@@ -2,6 +2,7 @@
 import {inBatches} from '../db/batches.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import type {Day} from '../thai/day.ts'
+import {differs} from '../with-events.ts'
 import type {Work} from '../work.ts'
 import {mandates, renewAbility} from './mandate.store.ts'
 import type {MandateTable} from './tables.ts'
@@ -41,6 +42,25 @@ async function end(work: Work, row: MandateTable, on: Day): Promise<void> {
 /** Ends what an order gave on a day. What was signed before remains valid. */
 export async function endByOrder(work: Work, orderId: string, on: Day): Promise<void> {
   for (const row of await givenBy(work.db, orderId, on)) await end(work, row, on)
+}
+
+/** Ends today what an order gave to some of its people. */
+export async function endByLines(work: Work, orderId: string, officialIds: readonly string[]): Promise<void> {
+  for (const row of await heldFrom(work.db, officialIds, work.today))
+    if (row.orderId === orderId) await end(work, row, work.today)
+}
+
+/** Lets what an order gave cite it by its corrected number and day. */
+export async function citeAnew(
+  work: Work,
+  orderId: string,
+  cited: Pick<MandateTable, 'orderNumber' | 'orderedOn'>,
+): Promise<void> {
+  const rows = await work.db.selectFrom('mandate').selectAll().where('orderId', '=', orderId).execute()
+  for (const row of rows.filter((each) => differs(each, cited))) {
+    await mandates.change(work, row, cited, 'cited-anew')
+    await renewAbility(work.db, row.accountId)
+  }
 }
 
 /**

@@ -9,7 +9,8 @@ const untold: Reasons = {
   'counts, orders or finds rows':
     '*.id *.version *.accessVersion *.place *.position position.number indicator.number *.sortKey *.searchText *.shelf ' +
     '*.numberKey *.referenceKey *.numberYear officialTrigram.* resolutionTrigram.* official.nationalIdIndex file.chunks',
-  'is what the type of the event says': '*.state personnelOrder.issued followUp.kind improvementFollowUp.kind',
+  'is what the type of the event says':
+    '*.state personnelOrder.issued officialEntry.removed followUp.kind improvementFollowUp.kind',
   'is a paper as it went up, which its event seals with a hash':
     '*.document *.figures *.content *.names agreementChange.newEdition agreementChange.oldEdition certificate.said ' +
     'agreementReport.progress agreementReport.scale engagement.atReport',

@@ -1,2 +1,2 @@
 export {endDutiesOfChanged} from './duty.actions.ts'
-export {takeEffectNightly, withdraw} from './forthcoming.actions.ts'
+export {takeEffect, takeEffectNightly, withdraw} from './forthcoming.actions.ts'

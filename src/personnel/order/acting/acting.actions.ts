@@ -66,7 +66,18 @@ async function accountsOf(db: Reader, lines: readonly OrderLineTable[]): Promise
  */
 export async function givePower(work: Work, order: OrderTable): Promise<void> {
   if (undoes(order.kind)) await endByOrder(work, order.correctsOrderId ?? '', order.effectiveOn)
-  const acting = (await linesOf(work.db, order.id)).filter(({action}) => actsAs(action) !== null)
+  await givePowerOf(work, order, await linesOf(work.db, order.id))
+}
+
+/** How a mandate cites its order. */
+export const citedAs = (order: OrderTable) => ({
+  orderNumber: `${order.issuer} ที่ ${writtenOrder(order)}`,
+  orderedOn: order.orderedOn ?? order.effectiveOn,
+})
+
+/** Records the mandates of some lines. */
+export async function givePowerOf(work: Work, order: OrderTable, lines: readonly OrderLineTable[]): Promise<void> {
+  const acting = lines.filter(({action}) => actsAs(action) !== null)
   if (acting.length === 0) return
   const people = await officialsByIds(
     work.db,
@@ -90,8 +101,7 @@ export async function givePower(work: Work, order: OrderTable): Promise<void> {
       agencies: JSON.stringify(power.agencies.length === 0 ? [line.toUnitId] : power.agencies),
       fromDay: order.effectiveOn,
       toDay: lastDay(line, row),
-      orderNumber: `${order.issuer} ที่ ${writtenOrder(order)}`,
-      orderedOn: order.orderedOn ?? order.effectiveOn,
+      ...citedAs(order),
       orderId: order.id,
       awaitsSecond: deciders === null || deciders.includes(accountId) ? 1 : 0,
     })

@@ -51,7 +51,7 @@ async function begin(work: Work, unitId: string, from: From, given: Head): Promi
 }
 
 /** What a heading says, as it is stored. */
-const storedHead = (kind: OrderKind, {secret, delegationCited, correctsOrderId}: Omit<NewOrder, 'kind'>) => ({
+export const storedHead = (kind: OrderKind, {secret, delegationCited, correctsOrderId}: Omit<NewOrder, 'kind'>) => ({
   secret: secret ? 1 : 0,
   delegationCited: storedAnswer(delegationCited),
   correctsOrderId: undoes(kind) ? correctsOrderId : null,
@@ -107,7 +107,8 @@ export async function changeHeading(work: Work, parts: Parts, id: string, given:
   await orders.change(work, order, changes, 'heading-changed')
 }
 
-async function renumber(work: Work, parts: Parts, order: OrderTable, next: OrderTable): Promise<void> {
+/** Keeps the number of a recorded order as its heading now has it. */
+export async function renumber(work: Work, parts: Parts, order: OrderTable, next: OrderTable): Promise<void> {
   const {unitId: provinceId, issuer, number, numberYear: year} = next
   if (number === null || year === null) return
   await freeOutsideNumber(work, 'Order', order.id)

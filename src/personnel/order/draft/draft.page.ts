@@ -3,6 +3,7 @@ import {formPage} from '../../../platform/http/form-page.ts'
 import type {Given} from '../../../platform/http/form-route.ts'
 import type {Translate} from '../../../platform/messages/index.ts'
 import {formatDay} from '../../../platform/thai/buddhist-date.ts'
+import {reasonField} from '../correction/correction.ts'
 import {answered, delegationField, notKnownYet, powerField} from '../facts/facts.page.ts'
 import {orderAddress, orderKinds, ordersAddress, undoes, writtenOrder} from '../order.ts'
 import {above, field} from '../order-form.page.ts'
@@ -59,7 +60,7 @@ export function recordForm(correctable: readonly OrderTable[], start: Start, giv
   return formPage(place, [...paperFields(t), ...headFields(correctable, t)], given, t, values)
 }
 
-const placeOf = (order: OrderTable, noun: 'heading' | 'discard', t: Translate) => ({
+const placeOf = (order: OrderTable, noun: 'heading' | 'correction' | 'discard', t: Translate) => ({
   title: t(`order.${noun}.title`),
   lead: t(`order.${noun}.lead`),
   verb: t(`order.${noun}.submit`),
@@ -69,13 +70,15 @@ const placeOf = (order: OrderTable, noun: 'heading' | 'discard', t: Translate) =
   version: order.version,
 })
 
-/** The kind of an order cannot be changed here, because its lines depend on it. */
+/** The kind of an order cannot be changed here, because its lines depend on it. After the draft, this is a correction. */
 export function headingForm(order: OrderTable, correctable: readonly OrderTable[], given: Given, t: Translate) {
+  const isDraft = order.state === 'draft'
   const fields = [
     ...(order.origin === 'recorded' ? paperFields(t) : []),
     ...headFields(correctable, t).filter(
-      ({name}) => name !== 'kind' && (name !== 'correctsOrderId' || undoes(order.kind)),
+      ({name}) => name !== 'kind' && (name !== 'correctsOrderId' || (isDraft && undoes(order.kind))),
     ),
+    ...(isDraft ? [] : [reasonField]),
   ]
   const day = (of: string | null) => (of === null ? '' : formatDay(of, 'th', 'numeric'))
   const values = {
@@ -94,7 +97,7 @@ export function headingForm(order: OrderTable, correctable: readonly OrderTable[
     signedByName: order.signedByName ?? '',
     signedByPost: order.signedByPost ?? '',
   }
-  return formPage(placeOf(order, 'heading', t), fields, given, t, values)
+  return formPage(placeOf(order, isDraft ? 'heading' : 'correction', t), fields, given, t, values)
 }
 
 export function discardForm(order: OrderTable, given: Given, t: Translate) {

@@ -22,7 +22,7 @@ import {writeTransfers} from '../transfer/transfer.actions.ts'
 import {transfersOf} from '../transfer/transfer.store.ts'
 import type {Transfer} from '../transfer/transfer.ts'
 import {problemsOfLines, valuesAfter} from './effect.ts'
-import {undoOrder} from './undo.actions.ts'
+import {undoOrder} from './effect.undo.actions.ts'
 
 /** Applies each order separately, so that one with problems does not hold up the others. */
 export const applyOrders: JobRunner = async (parts, {caller, signal}) => {

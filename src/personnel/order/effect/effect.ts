@@ -20,7 +20,7 @@ import {
 import {renewalProblems} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {transferQuestions} from '../transfer/transfer.store.ts'
-import {restingOn} from './undo.actions.ts'
+import {restingOn} from './effect.undo.actions.ts'
 
 type Values = OfficialValues & {positionId: string | null}
 
@@ -101,10 +101,7 @@ export async function problemsOfLines(
   return byLine(lines, found)
 }
 
-export const byLine = (
-  lines: readonly OrderLineTable[],
-  found: readonly ReadonlyMap<string, Message[]>[],
-): LineProblem[] =>
+const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<string, Message[]>[]): LineProblem[] =>
   lines.flatMap(({id: lineId, place, officialId}) => {
     const problems = found.flatMap((each) => each.get(lineId) ?? [])
     return problems.length > 0 ? [{lineId, place, officialId, problems}] : []

@@ -81,7 +81,7 @@ export async function changeLine(work: Work, orderId: string, lineId: string, gi
 // not the number of lines, because an earlier one may have been removed
 export const lastPlace = (lines: readonly Pick<OrderLineTable, 'place'>[]): number => lines.at(-1)?.place ?? 0
 
-function assertFits(found: readonly Problem[][]): void {
+export function assertFits(found: readonly Problem[][]): void {
   const problems = found.flat()
   if (problems.length > 0) throw invalid(problems)
 }

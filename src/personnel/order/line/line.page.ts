@@ -7,6 +7,7 @@ import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import {formatBaht} from '../../../platform/thai/money.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {type Power, powerOf} from '../acting/acting.ts'
+import {correctionAddress, reasonField} from '../correction/correction.ts'
 import {answered, consentField, notKnownYet, resignationFields} from '../facts/facts.page.ts'
 import {kindsOfAction, type OrderAction, orderAddress} from '../order.ts'
 import {above} from '../order-form.page.ts'
@@ -27,21 +28,25 @@ export type LineAsked = {
 export function lineFormPage(
   order: OrderTable,
   {q, officials, line}: LineAsked,
-  {title, lead, fields}: {title: string; lead: string; fields: readonly FieldDefinition[]},
+  {title, lead, fields: own}: {title: string; lead: string; fields: readonly FieldDefinition[]},
   given: Given,
   t: Translate,
 ) {
   const back = orderAddress(order.id)
+  const isDraft = order.state === 'draft'
+  const lines = `${isDraft ? back : correctionAddress(order.id)}/lines`
+  const fields = isDraft ? own : [...own, reasonField]
+  const correcting = isDraft ? {} : {lead: t('order.correction.lead'), version: order.version}
   if (line) {
     const words = {
       title: t('order.line.change', {name: line.name}),
       lead: t('order.line.changeLead'),
       verb: t('order.line.save'),
     }
-    const place = {...words, above: above(t, order), action: `${back}/lines/${line.row.id}/change`, back}
+    const place = {...words, above: above(t, order), action: `${lines}/${line.row.id}/change`, back, ...correcting}
     return {...formPage(place, fields, given, t, valuesOf(line.row)), search: null}
   }
-  const place = {title, lead, verb: t('order.line.submit'), above: above(t, order), action: `${back}/lines`, back}
+  const place = {title, lead, verb: t('order.line.submit'), above: above(t, order), action: lines, back, ...correcting}
   const official: FieldDefinition = {
     name: 'officialId',
     kind: 'select',
@@ -52,7 +57,7 @@ export function lineFormPage(
   const label = t('order.line.search')
   return {
     ...formPage({...place, hidden: [{name: 'q', value: q}]}, [official, ...fields], given, t, only),
-    search: {action: `${back}/lines/new`, q, label, placeholder: label, keep: []},
+    search: {action: `${lines}/new`, q, label, placeholder: label, keep: []},
   }
 }
 

@@ -4,7 +4,7 @@ import type {Ctx} from '../../../platform/http/context.ts'
 import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../../platform/http/page.ts'
 import {readForm} from '../../../platform/http/read-form.ts'
-import {notFound} from '../../../platform/refusal.ts'
+import {notFound, type Problem} from '../../../platform/refusal.ts'
 import type {Parts, Routes} from '../../../platform/slice.ts'
 import {fullName} from '../../../platform/thai/person-name.ts'
 import {inWork, type Work} from '../../../platform/work.ts'
@@ -15,7 +15,7 @@ import {actionSaid, lineOf, officialsByIds} from '../order.store.ts'
 import {linesShown, orderAddress, ordersAddress} from '../order.ts'
 import {renewalForm} from '../renewal/renewal.page.ts'
 import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
-import type {OrderLineTable} from '../tables.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {addLine, changeLine, removeLine, withinOffice} from './line.actions.ts'
 import {lineForm} from './line.page.ts'
 import {readFound} from './line.store.ts'
@@ -41,15 +41,22 @@ export function orderLineRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function lineSeen(ctx: Ctx, parts: Parts): Promise<OrderLineTable> {
+export async function lineSeen(ctx: Ctx, parts: Parts): Promise<OrderLineTable> {
   const {id} = await orderOf(ctx, parts)
   const line = await lineOf(parts.db, id, String(ctx.params.line))
   if (!line) throw notFound()
   return line
 }
 
-async function showLine(ctx: Ctx, parts: Parts, given: Given, row: OrderLineTable | null): Promise<void> {
-  const order = await draftSeen(ctx, parts)
+/** `seen`: reads the order, and refuses if it is not in the state for this form. */
+export async function showLine(
+  ctx: Ctx,
+  parts: Parts,
+  given: Given,
+  row: OrderLineTable | null,
+  seen = draftSeen,
+): Promise<void> {
+  const order = await seen(ctx, parts)
   const asked = ctx.query.q ?? ctx.state.body.q
   const q = typeof asked === 'string' ? asked.trim().slice(0, 100) : ''
   const named = idAsked(ctx.query.official ?? ctx.state.body.officialId)
@@ -69,25 +76,33 @@ async function showLine(ctx: Ctx, parts: Parts, given: Given, row: OrderLineTabl
   show(ctx, parts, 'personnel/order/line', form, given.status)
 }
 
-/** Each kind of order has its own form. The official of a line cannot be changed. */
+/** Each kind of order has its own form. The official of a line cannot be changed. `more`: as for `readForm`. */
+export async function readLine(
+  work: Work,
+  parts: Parts,
+  {order, line}: {order: OrderTable; line: OrderLineTable | null},
+  sent: Ctx['state']['body'],
+  more: Problem[] = [],
+): Promise<GivenLine> {
+  const does = (await actionSaid(work.db, order)) ?? ''
+  const body = line ? {...sent, officialId: line.officialId} : sent
+  if (actsAs(does)) {
+    const matters = [...(await paperKinds(parts.slices)).keys()]
+    return withinOffice(work, parts, readForm(actingLine(matters), body, more))
+  }
+  return does === 'renew' ? lineOfRenewal(readForm(renewalLine, body, more)) : readForm(newLine, body, more)
+}
+
 async function submitLine(ctx: Ctx, parts: Parts, said: string, line: OrderLineTable | null): Promise<Done> {
   const order = await orderOf(ctx, parts)
-  const does = (await actionSaid(parts.db, order)) ?? ''
-  const body = line ? {...ctx.state.body, officialId: line.officialId} : ctx.state.body
-  const given = async (work: Work): Promise<GivenLine> => {
-    if (actsAs(does)) {
-      const matters = [...(await paperKinds(parts.slices)).keys()]
-      return withinOffice(work, parts, readForm(actingLine(matters), body))
-    }
-    return does === 'renew' ? lineOfRenewal(readForm(renewalLine, body)) : readForm(newLine, body)
-  }
-  return written(ctx, parts, said, line, async (work) =>
-    line ? changeLine(work, order.id, line.id, await given(work)) : addLine(work, order.id, await given(work)),
-  )
+  return written(ctx, parts, said, line, async (work) => {
+    const given = await readLine(work, parts, {order, line}, ctx.state.body)
+    return line ? changeLine(work, order.id, line.id, given) : addLine(work, order.id, given)
+  })
 }
 
 /** Leads back to the part of a long list where the line is. */
-async function written(
+export async function written(
   ctx: Ctx,
   parts: Parts,
   said: string,

@@ -9,6 +9,7 @@ import type {OfficialRow} from '../../official/official-row.ts'
 import type {PostingColumns} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
+import {correctionAddress, isCorrectable} from '../correction/correction.ts'
 import {orderAddress, undoes} from '../order.ts'
 import {type Eve, newPost} from '../paper/paper.page.ts'
 import {renewalWords} from '../renewal/renewal.ts'
@@ -28,12 +29,12 @@ export type LinesRead = {
 export const seesPayOf = (ability: Caller['ability'], row: OfficialRow): boolean =>
   can(ability, 'read', 'Official', row, 'salary')
 
-/** `may`: the reader may change or remove the line. */
+/** `may`: the reader may change or remove the line, if the state of the order allows it. */
 type Reading = {ability: Caller['ability']; may: boolean; lang: Lang; t: Translate}
 
 export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, read: LinesRead, reading: Reading) {
   const {directory, order, payingLess, eve} = read
-  const {ability, may, t} = reading
+  const {ability, t} = reading
   const name = row ? fullName(row) : ''
   const mayFile = row !== undefined && can(ability, 'read', 'Official', row)
   const seesPay = row !== undefined && seesPayOf(ability, row)
@@ -72,16 +73,19 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
       .filter(Boolean)
       .join(' · '),
     warning: seesPay && payingLess.some(({id}) => id === line.id) ? t('order.paysLess') : null,
-    change: may ? `${orderAddress(order.id)}/lines/${line.id}/change` : null,
-    removal: may
-      ? confirmButton(
-          {
-            action: `${orderAddress(order.id)}/lines/${line.id}/removal`,
-            label: t('order.line.remove'),
-            what: t('order.line.removeWhat', {name}),
-          },
-          t,
-        )
+    ...waysOf(order, line, name, reading),
+  }
+}
+
+function waysOf(order: OrderTable, {id}: OrderLineTable, name: string, {may, t}: Reading) {
+  const inDraft = may && order.state === 'draft'
+  const at = `${inDraft ? orderAddress(order.id) : correctionAddress(order.id)}/lines/${id}`
+  const [change, removal] = [`${at}/change`, `${at}/removal`]
+  return {
+    change: inDraft ? change : null,
+    removal: inDraft
+      ? confirmButton({action: removal, label: t('order.line.remove'), what: t('order.line.removeWhat', {name})}, t)
       : null,
+    correction: may && isCorrectable(order) ? {change, removal} : null,
   }
 }

@@ -8,6 +8,7 @@ import type {TimelineEvent} from '../../../platform/trail/index.ts'
 import type {Caller} from '../../../platform/work.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {annexesAddress} from '../annex/annex.ts'
+import {correctionAddress, isCorrectable} from '../correction/correction.ts'
 import {mayDraft} from '../order.actions.ts'
 import {type LineProblem, linesShown, orderAddress, ordersAddress, stateBadge, writtenOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -66,18 +67,13 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
           )
         : null,
     print: order.origin === 'own' ? `${address}/print` : null,
-    menu: isDraft
-      ? [
-          {label: t('order.heading.title'), href: `${address}/heading`, icon: 'pencil'},
-          ...(read.aboutReader ? [] : [{label: t('order.discard.title'), href: `${address}/discard`, icon: 'trash'}]),
-        ]
-      : [],
+    menu: drafts ? menuOf(read, t) : [],
     notice: noticeOf(read, t),
     payNotice: payNoticeOf(read, ability, t),
     facts: factsOf(order, original, lang, t),
     ...linesPage(read, t),
     lines: lines.slice(0, linesShown).map((line) => {
-      const may = isDraft && line.officialId !== actor.officialId
+      const may = drafts && line.officialId !== actor.officialId
       return lineItem(line, people.get(line.officialId), read, {ability, may, lang, t})
     }),
     files,
@@ -86,6 +82,21 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
     history: history.events,
     allHistory: history.all,
   }
+}
+
+function menuOf({order, aboutReader}: OrderRead, t: Translate) {
+  const [address, correction] = [orderAddress(order.id), correctionAddress(order.id)]
+  const item = (label: string, href: string, icon: string) => ({label: t(`order.${label}`), href, icon})
+  if (isCorrectable(order))
+    return [
+      item('correction.title', correction, 'pencil'),
+      ...(order.kind === 'cancel' ? [] : [item('correction.add', `${correction}/lines/new`, 'plus')]),
+    ]
+  if (order.state !== 'draft') return []
+  return [
+    item('heading.title', `${address}/heading`, 'pencil'),
+    ...(aboutReader ? [] : [item('discard.title', `${address}/discard`, 'trash')]),
+  ]
 }
 
 /** The number of lines, the search by name, and the links to other pages of the list. */

@@ -1,9 +1,8 @@
 // Checks renewals against the current contracts, and writes the new contracts when the order takes effect.
 import type {Reader} from '../../../platform/db/database.ts'
-import {insertMany} from '../../../platform/db/kept-insert.ts'
 import type {Message} from '../../../platform/refusal.ts'
 import type {Work} from '../../../platform/work.ts'
-import {contractsOf, supersedeEntry} from '../../entry/entry.store.ts'
+import {contractsOf, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
 import {addedRow} from '../../entry/entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
@@ -54,9 +53,8 @@ export async function renewContracts(
     const contractNumber = renewalOf(line)?.contractNumber ?? writtenOrder(order)
     return {line, details: {...before, contractNumber}}
   })
-  await insertMany(
+  await insertOrdered(
     work.db,
-    'officialEntry',
     rows.map(({line: {id, officialId, untilOn: validTo}, details}) =>
       addedRow(work, id, {officialId, kind, validFrom: order.effectiveOn, validTo, details}),
     ),

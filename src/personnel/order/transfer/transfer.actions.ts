@@ -1,6 +1,5 @@
-import {insertMany} from '../../../platform/db/kept-insert.ts'
 import type {Work} from '../../../platform/work.ts'
-import {supersedeEntry} from '../../entry/entry.store.ts'
+import {insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
 import {addedRow} from '../../entry/entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
@@ -27,7 +26,7 @@ export async function writeTransfers(
     })
     return [addedRow(work, id, {officialId, ...said})]
   })
-  await insertMany(work.db, 'officialEntry', rows)
+  await insertOrdered(work.db, rows)
 }
 
 /** The officials of these lines belong again where they did before. */

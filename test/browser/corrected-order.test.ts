@@ -1,0 +1,37 @@
+import test from 'ava'
+import {runJobs} from '../../src/platform/jobs/index.ts'
+import {recordedPaper} from '../support/hr-desk.ts'
+import {officialIn} from '../support/official-form.ts'
+import {person} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
+import {houseFor} from './support.ts'
+import {fillIn, follow, press} from './typing.ts'
+
+let cookie = ''
+
+const house = houseFor({
+  async seed(parts) {
+    const {named} = await seededUnits(parts)
+    await officialIn(parts, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
+    cookie = (await person(parts, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
+  },
+})
+
+test.serial('HR records a transfer as she types, and corrects it after it took effect', async (t) => {
+  const page = await house().holding(cookie)
+  await page.goto('/personnel/orders/recorded/new')
+  await fillIn(page, {...recordedPaper, kind: 'transfer', number: '๒๔๕/๒๕๗๐'})
+  await follow(page, '/lines/new')
+  await page.locator('#q').fill('ใจดี สมชาย')
+  await page.locator('select[name=officialId] option', {hasText: 'สมชาย'}).waitFor({state: 'attached'})
+  await page.getByRole('combobox', {name: /ไปที่หน่วยงาน/}).fill('มุกดาหาร สำนักงาน\u0e40\u0e40รงงาน')
+  await page.getByRole('option', {name: 'สำนักงานแรงงานจังหวัดมุกดาหาร', exact: true}).click()
+  await fillIn(page, {toDepartment: 'กรมการจัดหางาน', toSalary: '62000'})
+  await press(page, '/enforcement')
+  await runJobs(house().parts)
+  await follow(page, '/correction')
+  await fillIn(page, {number: '254', reason: 'พิมพ์เลขสลับกัน'})
+  await follow(page, '/change')
+  await fillIn(page, {toSalary: '26000', reason: 'พิมพ์เงินเดือนผิด'})
+  t.regex(await page.locator('main').innerText(), /\(254\/2570\).*กรมการจัดหางาน.*26,000.*พิมพ์เงินเดือนผิด/s)
+})
