@@ -28,6 +28,7 @@ import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
 import {records} from './records.ts'
 import {scopes} from './scopes.ts'
+import {agencyOf} from './unit/own-agency.store.ts'
 import {unitRecord} from './unit/unit.record.ts'
 
 export type {AppraisalResult} from './entry/appraisal-result.actions.ts'
@@ -35,7 +36,7 @@ export type {ImportOptions} from './import/import-officials.ts'
 export type {ImportReport} from './import/import-report.ts'
 export {personnelTypeFact} from './official/judged/judged.ts'
 export {postedOn} from './official/moment/moment.store.ts'
-export {levelName} from './official/official.ts'
+export {postName} from './official/official.ts'
 export {officialOf} from './official/official-batch.store.ts'
 export {type Called, officialsCalled, type Relative, relativesOf} from './official/official-records.store.ts'
 export {leftService} from './official/official-status.ts'
@@ -107,6 +108,7 @@ export const personnel: Slice = {
   offers: {Order: offeredOrders},
   demo: async (parts) => (await import('./demo.ts')).demo(parts),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
+  agencyOf,
   listeners: [
     {listen: writeShelves},
     {

@@ -3,6 +3,7 @@ import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader, Writer} from '../../platform/db/database.ts'
+import {insertMany} from '../../platform/db/kept-insert.ts'
 import {askPlainly} from '../../platform/db/kept-query.ts'
 import {type Day, endOfTime} from '../../platform/thai/day.ts'
 import type {EntryTable} from '../tables.ts'
@@ -38,14 +39,17 @@ const entriesBegun = `select ${columns} from official_entry
   where official_id = ? and (coalesce(valid_from, '') <= ? or kind = 'name')`
 
 /** The valid contracts of each of these officials, in order of their days. */
-export async function contractsOf(db: Reader, officialIds: string[]): Promise<Map<string, Entry[]>> {
+export const contractsOf = (db: Reader, officialIds: string[]) => entriesOfKind(db, officialIds, 'contract')
+
+/** The same for any kind of entry. */
+export async function entriesOfKind(db: Reader, officialIds: string[], kind: string): Promise<Map<string, Entry[]>> {
   const found: Entry[] = []
   await inBatches(officialIds, async (batch) => {
     const rows = await db
       .selectFrom('officialEntry')
       .selectAll()
       .where('officialId', 'in', batch)
-      .where('kind', '=', 'contract')
+      .where('kind', '=', kind)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
       .execute()
@@ -114,6 +118,24 @@ export const insertEntry = (db: Writer, {details, ...row}: Entry) =>
     .insertInto('officialEntry')
     .values({...row, details: JSON.stringify(details)})
     .execute()
+
+/** Writes the entries of an order. One that was taken back to be corrected goes on as its next version. */
+export const insertOrdered = (db: Writer, rows: EntryTable[]) =>
+  inBatches(rows, async (batch) => {
+    const ids = batch.map(({entryId}) => entryId)
+    const earlier = await db
+      .selectFrom('officialEntry')
+      .select(['entryId', 'version'])
+      .where('entryId', 'in', ids)
+      .orderBy('version')
+      .execute()
+    const last = new Map(earlier.map(({entryId, version}) => [entryId, version]))
+    await insertMany(
+      db,
+      'officialEntry',
+      batch.map((row) => ({...row, version: (last.get(row.entryId) ?? 0) + 1})),
+    )
+  })
 
 /** Marks a row as superseded. @returns whether it was still valid */
 export async function supersedeEntry(

@@ -7,6 +7,7 @@ import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import {formatBaht} from '../../../platform/thai/money.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {type Power, powerOf} from '../acting/acting.ts'
+import {correctionAddress, reasonField} from '../correction/correction.ts'
 import {answered, consentField, notKnownYet, resignationFields} from '../facts/facts.page.ts'
 import {kindsOfAction, type OrderAction, orderAddress} from '../order.ts'
 import {above} from '../order-form.page.ts'
@@ -27,21 +28,25 @@ export type LineAsked = {
 export function lineFormPage(
   order: OrderTable,
   {q, officials, line}: LineAsked,
-  {title, lead, fields}: {title: string; lead: string; fields: readonly FieldDefinition[]},
+  {title, lead, fields: own}: {title: string; lead: string; fields: readonly FieldDefinition[]},
   given: Given,
   t: Translate,
 ) {
   const back = orderAddress(order.id)
+  const isDraft = order.state === 'draft'
+  const lines = `${isDraft ? back : correctionAddress(order.id)}/lines`
+  const fields = isDraft ? own : [...own, reasonField]
+  const correcting = isDraft ? {} : {lead: t('order.correction.lead'), version: order.version}
   if (line) {
     const words = {
       title: t('order.line.change', {name: line.name}),
       lead: t('order.line.changeLead'),
       verb: t('order.line.save'),
     }
-    const place = {...words, above: above(t, order), action: `${back}/lines/${line.row.id}/change`, back}
+    const place = {...words, above: above(t, order), action: `${lines}/${line.row.id}/change`, back, ...correcting}
     return {...formPage(place, fields, given, t, valuesOf(line.row)), search: null}
   }
-  const place = {title, lead, verb: t('order.line.submit'), above: above(t, order), action: `${back}/lines`, back}
+  const place = {title, lead, verb: t('order.line.submit'), above: above(t, order), action: lines, back, ...correcting}
   const official: FieldDefinition = {
     name: 'officialId',
     kind: 'select',
@@ -52,7 +57,7 @@ export function lineFormPage(
   const label = t('order.line.search')
   return {
     ...formPage({...place, hidden: [{name: 'q', value: q}]}, [official, ...fields], given, t, only),
-    search: {action: `${back}/lines/new`, q, label, placeholder: label, keep: []},
+    search: {action: `${lines}/new`, q, label, placeholder: label, keep: []},
   }
 }
 
@@ -66,6 +71,9 @@ function valuesOf(row: OrderLineTable): Values {
     toPositionNumber: row.toPositionNumber ?? '',
     toPositionType: row.toPositionType ?? '',
     toPositionLevel: row.toPositionLevel ?? '',
+    toDepartment: row.toDepartment ?? '',
+    toRegisterKeeper: row.toRegisterKeeper ?? '',
+    toPayer: row.toPayer ?? '',
     toSalary: money(row.toSalary),
     untilOn: row.untilOn === null ? '' : formatDay(row.untilOn, 'th', 'numeric'),
     consent: answered(row.consent),
@@ -82,12 +90,14 @@ function valuesOf(row: OrderLineTable): Values {
 }
 
 const posting = ['toUnitId', 'toPositionTitle', 'toPositionNumber', 'toPositionType', 'toPositionLevel', 'consent']
+const belonging = ['toDepartment', 'toRegisterKeeper', 'toPayer']
 
 /** The fields that this kind of order can have. */
 function asked(fields: readonly FieldDefinition[], does: OrderAction | null): FieldDefinition[] {
   const kinds = does === null ? [] : kindsOfAction[does]
   const says = (name: string): boolean => {
     if (posting.includes(name)) return kinds.includes('posting')
+    if (belonging.includes(name)) return does === 'transfer'
     if (name === 'toSalary') return kinds.includes('salary')
     return name !== 'untilOn' || does === 'second'
   }
@@ -110,6 +120,7 @@ export function lineForm(order: OrderTable, does: OrderAction | null, found: Lin
     line('toPositionNumber', 'text', {max: 60}),
     line('toPositionType', 'select', {options: chosen(positionTypes)}),
     line('toPositionLevel', 'select', {options: chosen(positionLevels)}),
+    ...belonging.map((name) => line(name, 'text', {max: 200, help: 'order.line.belongingHelp'})),
     line('toSalary', 'money', {optional: does !== 'salary'}),
     line('untilOn', 'date', {help: 'order.line.untilHelp'}),
     consentField(t),

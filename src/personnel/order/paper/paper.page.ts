@@ -10,12 +10,12 @@ import {fullName} from '../../../platform/thai/person-name.ts'
 import type {Caller} from '../../../platform/work.ts'
 import {namesBorneOn} from '../../official/moment/moment.names.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
-import {levelName} from '../../official/official.ts'
+import {postName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
 import {linesOf, officialsByIds, orderById} from '../order.store.ts'
-import {kindsOfAction, orderAddress} from '../order.ts'
+import {kindsOfAction, orderAddress, writtenOrder} from '../order.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
@@ -44,7 +44,7 @@ export async function paysSeen(db: Reader, {id}: OrderTable, {ability}: Caller):
 function oldPlace(posting: Partial<PostingColumns>, unitOf: UnitOf) {
   const {positionNumber = null, unitId = null} = posting
   return {
-    post: oldPost(posting),
+    post: postName(posting),
     number: positionNumber ?? '',
     unit: unitOf(unitId),
   }
@@ -79,17 +79,14 @@ type Post = Partial<Pick<PostingColumns, 'positionTitle' | 'positionType' | 'pos
 
 export const joined = (...parts: (string | null | undefined)[]): string => parts.filter(Boolean).join(' ')
 
-export const oldPost = ({positionTitle, positionType = null, positionLevel = null}: Post): string =>
-  joined(positionTitle, levelName(positionType, positionLevel))
-
 /** The new post. If the order leaves its level open, the official keeps the one he has. */
 export function newPost(line: OrderLineTable, {positionType = null, positionLevel = null}: Post): string {
   const {action, toPositionTitle, toPositionType, toPositionLevel} = line
   const isNamed = toPositionTitle !== null || toPositionType !== null
   const keepsLevel = isNamed && toPositionLevel === null && (toPositionType ?? positionType) === positionType
   return keepsLevel && action !== 'second' && kindsOfAction[action].includes('posting')
-    ? joined(toPositionTitle, levelName(positionType, positionLevel))
-    : joined(toPositionTitle, levelName(toPositionType, toPositionLevel))
+    ? postName({positionTitle: toPositionTitle, positionType, positionLevel})
+    : postName({positionTitle: toPositionTitle, positionType: toPositionType, positionLevel: toPositionLevel})
 }
 
 export const orderForm: PaperForm = {
@@ -152,9 +149,7 @@ function paperOf(order: OrderTable, items: Item[], original: OrderTable | undefi
   const kind = words(`order.kind.${order.kind}`)
   const [only] = items
   const written = `ที่ ${number ?? dots} / ${numberYear ?? dots}`
-  const undone = original
-    ? `คำสั่ง${original.issuer} ที่ ${original.number}/${original.numberYear} เรื่อง ${original.subject}`
-    : ''
+  const undone = original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
   const said =
     items.length > 1
       ? `${kind}บุคลากร จำนวน ${items.length} ราย ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`

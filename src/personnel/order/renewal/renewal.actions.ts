@@ -1,12 +1,12 @@
 // Checks renewals against the current contracts, and writes the new contracts when the order takes effect.
 import type {Reader} from '../../../platform/db/database.ts'
-import {insertMany} from '../../../platform/db/kept-insert.ts'
 import type {Message} from '../../../platform/refusal.ts'
 import type {Work} from '../../../platform/work.ts'
-import {contractsOf, supersedeEntry} from '../../entry/entry.store.ts'
+import {contractsOf, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
 import {addedRow} from '../../entry/entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
+import {writtenOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {obstacleOf, renewalOf} from './renewal.ts'
 
@@ -50,12 +50,11 @@ export async function renewContracts(
   )
   const rows = renewals.map((line) => {
     const before = contracts.get(line.officialId)?.at(-1)?.details ?? {payGroup: null, insured: null}
-    const contractNumber = renewalOf(line)?.contractNumber ?? `${order.number}/${order.numberYear}`
+    const contractNumber = renewalOf(line)?.contractNumber ?? writtenOrder(order)
     return {line, details: {...before, contractNumber}}
   })
-  await insertMany(
+  await insertOrdered(
     work.db,
-    'officialEntry',
     rows.map(({line: {id, officialId, untilOn: validTo}, details}) =>
       addedRow(work, id, {officialId, kind, validFrom: order.effectiveOn, validTo, details}),
     ),
@@ -73,13 +72,13 @@ export async function renewContracts(
 export async function undoRenewals(
   work: Work,
   lines: readonly OrderLineTable[],
-  by: OrderTable,
+  reason: string,
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<void> {
   for (const {id, officialId} of lines.filter(isRenewal)) {
-    await supersedeEntry(work.db, id, {at: work.now, name: work.actor.name, removed: {reason: by.subject}})
+    await supersedeEntry(work.db, id, {at: work.now, name: work.actor.name, removed: {reason}})
     const unitId = people.get(officialId)?.unitId ?? null
-    work.record({...entryEvent('removed', {entryId: id, kind}, unitId), reason: by.subject})
+    work.record({...entryEvent('removed', {entryId: id, kind}, unitId), reason})
   }
 }
 
