@@ -47,6 +47,11 @@ export type Column<F extends string = string> = {
    * group.
    */
   also?: readonly (string | RegExp)[]
+  /**
+   * Headings that mean it in one table and something else in the next: `เงินเดือน` may be the old pay or the new. They are
+   * asked about for each file, and so is a column that only its values would give away.
+   */
+  perhaps?: RegExp
   kind: Kind | Words
   needed?: boolean
   /** It says who or what a row is about. A row without any such value is no record. */

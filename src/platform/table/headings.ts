@@ -18,6 +18,8 @@ export type Heading = {
   isCovered: boolean
   /** It names a month or a year, which may complete the day before it. */
   isOfDay: boolean
+  /** What it means here says nothing about the next file. */
+  isVague: boolean
 }
 
 export type Meaning = {column: Column; rank: number}
@@ -27,6 +29,8 @@ export const unread = 'unread'
 const answeredRank = -1
 /** Ranks below this belong to declared headings, the others to everyday ones. */
 export const everydayRank = 10
+/** From this rank on, somebody has to confirm a meaning. */
+export const vagueRank = 10_000
 
 /** Marks the value of another time or person. */
 export const ofAnother = /เดิม|เก่า|ใหม่|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ|หมายเหตุ|เหตุผล|reason|remark/
@@ -50,7 +54,8 @@ export function headingReader({name, columns}: TableForm, answers: Answers) {
     })),
   )
   const byKey = Map.groupBy(names, (each) => each.name)
-  const patterns = names.filter((each) => typeof each.name !== 'string')
+  const vague = columns.flatMap((column) => (column.perhaps ? {column, rank: vagueRank, name: column.perhaps} : []))
+  const patterns = [...names.filter((each) => typeof each.name !== 'string'), ...vague]
   const known = new Map<string, boolean>()
   const idOf = (key: string) => `column:${name}:${key}`
 
@@ -85,7 +90,8 @@ export function headingReader({name, columns}: TableForm, answers: Answers) {
         met.set(key, (met.get(key) ?? 0) + 1)
         const id = idOf(met.get(key) === 1 ? key : `${key}:${met.get(key)}`)
         const isOfDay = restOfDay.test(wordKey(texts.at(-1) ?? ''))
-        return {at, label, id, meanings: meaningsOf(isCovered ? [] : texts, id), isCovered, isOfDay}
+        const isVague = vague.length > 0 && (meaningsOf(texts, '')[0]?.rank ?? 0) >= vagueRank
+        return {at, label, id, isVague, meanings: meaningsOf(isCovered ? [] : texts, id), isCovered, isOfDay}
       })
     },
   }

@@ -4,7 +4,7 @@ import {readNationalId} from '../thai/national-id.ts'
 import {readThaiDate} from '../thai/read-thai-date.ts'
 import type {Found} from './find-tables.ts'
 import {type Column, type Kind, type TableForm, wordsOf} from './form.ts'
-import {everydayRank, type Heading, ofAnother, unread} from './headings.ts'
+import {everydayRank, type Heading, ofAnother, unread, vagueRank} from './headings.ts'
 import {filledCells, isNumbering} from './lines.ts'
 import type {Answers} from './reading.ts'
 import {cleanCell, isEmpty, isNothing} from './texts.ts'
@@ -104,14 +104,18 @@ function byHeadings(free: readonly Matched[]): Matched[] {
     const [best] = each.meanings.toSorted((one, other) => suits(other.column) - suits(one.column))
     if (!best) return []
     const isBelied =
-      best.rank >= everydayRank && !best.column.needed && wordsOf(best.column) && suits(best.column) === 0
-    return [{...best, each, rank: isBelied ? Number.MAX_SAFE_INTEGER : best.rank, isBelied}]
+      best.rank >= everydayRank &&
+      !best.column.needed &&
+      !best.column.perhaps &&
+      wordsOf(best.column) &&
+      suits(best.column) === 0
+    return [{...best, each, rank: isBelied ? Number.MAX_SAFE_INTEGER : best.rank}]
   })
   const doubled: Matched[] = []
   for (const [column, rivals] of Map.groupBy(claims, (claim) => claim.column)) {
     const lowest = Math.min(...rivals.map(({rank}) => rank))
     const best = rivals.filter(({rank}) => rank === lowest)
-    if (best.length === 1 && !best[0]!.isBelied) best[0]!.each.column = column
+    if (best.length === 1 && lowest < vagueRank) best[0]!.each.column = column
     else for (const {each} of best) each.doubts.push(column)
     if (best.length > 1 && lowest < everydayRank) doubled.push(best[1]!.each)
   }
@@ -162,7 +166,7 @@ function byValues(column: Column, isNeeded: boolean, free: readonly Matched[]): 
     return true
   }
   const alike = free.filter((each) => !ofAnother.test(each.label.toLowerCase()) && (share(each, column) ?? 0) >= most)
-  const isSure = isNeeded && alike.length === 1
+  const isSure = isNeeded && !column.perhaps && alike.length === 1
   if (isSure) Object.assign(alike[0]!, {column, byValues: true})
   else for (const each of alike) each.doubts.push(column)
   return isSure

@@ -86,7 +86,7 @@ function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Ask
     column: name,
     samples: [...new Set(each.sample.map((cell) => shown(cleanCell(cell), 60)))].slice(0, 3),
     // a column without a heading is known only by its place in this file
-    ...(label !== '' && {lasting: true as const}),
+    ...(label !== '' && !each.isVague && {lasting: true as const}),
     choices: () => [
       ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),
       ...ways(unread),
