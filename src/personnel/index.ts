@@ -101,6 +101,8 @@ export const personnel: Slice = {
   },
   tables: {
     officials: later(async () => (await import('./import/import.actions.ts')).officialsIntake),
+    positions: later(async () => (await import('./position/position-import.actions.ts')).positionsIntake),
+    annex: later(async () => (await import('./order/annex/annex.actions.ts')).annexIntake),
   },
   judged: [judgedOfficial, judgedAppointment, judgedResignation],
   sends: async () => [(await import('./order/paper/paper.page.ts')).orderForm],

@@ -1,74 +1,76 @@
 import {can, canSome} from '../../platform/access/ability.ts'
 import {isDuplicate} from '../../platform/db/dialect.ts'
-import {type JobRunner, planJob} from '../../platform/jobs/index.ts'
+import {type JobRunner, jobProgress, planJob} from '../../platform/jobs/index.ts'
 import {conflict, forbidden} from '../../platform/refusal.ts'
-import {readSheet} from '../../platform/sheets/read-sheet.ts'
 import type {Parts} from '../../platform/slice.ts'
+import type {Intake, Taken} from '../../platform/table/sent/sent.intake.ts'
 import {type Caller, inWork, type Work} from '../../platform/work.ts'
 import {allUnits} from '../unit/unit.store.ts'
-import {listedRows} from '../workbook/listed-rows.ts'
-import {listedUnits} from '../workbook/listed-units.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {officeOfSender} from '../workbook/office.ts'
+import {unitsFor} from '../workbook/unit-words.ts'
 import {addPositions} from './position.actions.ts'
 import {positionRow} from './position.ts'
 import {positionImports, usedNumbers} from './position-import.store.ts'
 import {
   applyPositionsJob,
+  type CheckedPosts,
   checkPositionRows,
-  columns,
   type ImportContext,
-  importColumns,
+  type PostField,
   positionImportAddress,
+  positionImportsAddress,
   postKey,
   type ReadPost,
 } from './position-import.ts'
+import {positionsForm} from './position-import-form.ts'
 import type {PositionImportTable} from './tables.ts'
 
-type Uploaded = {name: string; bytes: Uint8Array}
-
-/** Reads a workbook and checks each row. Only the result is kept, not the file. */
-export async function previewPositions(parts: Parts, {ability}: Caller, {name, bytes}: Uploaded) {
-  const rows = listedRows(await readSheet(bytes, {headings: Object.values(importColumns)}), columns)
-  const units = await allUnits(parts.db)
-  const used = await usedNumbers(
-    parts.db,
-    rows.map(({cells}) => cells.number),
-  )
-  const context: ImportContext = {
-    isUsed: (post) => used.has(postKey(post)),
-    unitNamed: listedUnits(units, ({id: unitId}) => can(ability, 'keep', 'Position', {unitId})),
+/** A table of posts becomes a preview for its sender. @throws Refusal forbidden */
+export async function positionsIntake({db, clock}: Parts, {actor, ability}: Caller): Promise<Intake<PostField>> {
+  if (!canSome(ability, 'keep', 'Position')) throw forbidden()
+  const units = unitsFor(await allUnits(db), (unitId) => can(ability, 'keep', 'Position', {unitId}))
+  const directory = await directoryFor(db, ability)
+  return {
+    office: await officeOfSender(db, actor),
+    from: {label: 'positionImport.title', href: positionImportsAddress},
+    form: positionsForm(units, clock.today()),
+    async take(work, taken, table) {
+      const numbers = table.rows.map(({values}) => values.number ?? '')
+      const used = await usedNumbers(work.db, numbers)
+      const context: ImportContext = {
+        isUsed: (post) => used.has(postKey(post)),
+        unitName: (id) => directory.get(id)?.label ?? '',
+      }
+      await keepPreview(work, taken, checkPositionRows(table, context, work.today))
+      return {location: positionImportAddress(taken.id), said: {key: 'positionImport.said.read'}}
+    },
   }
-  return {fileName: name, ...checkPositionRows(rows, context, parts.clock.today())}
 }
 
-type Preview = Awaited<ReturnType<typeof previewPositions>>
-
-/** Stores a preview for its sender. @returns the address of its page @throws Refusal forbidden */
-export async function keepPreview(work: Work, {fileName, accepted, refused}: Preview): Promise<string> {
-  if (!canSome(work.ability, 'keep', 'Position')) throw forbidden()
-  const id = await positionImports.add(
-    work,
-    'read',
-    {
-      fileName: fileName.slice(0, 255),
-      accountId: work.actor.accountId,
-      accountName: work.actor.name,
-      state: 'previewed',
-      accepted: accepted.length,
-      refused: refused.length,
-      content: JSON.stringify({accepted, refused}),
-      uploadedAt: work.now,
-    },
-    'uploaded',
-  )
-  return positionImportAddress(id)
+async function keepPreview(work: Work, {id, name, again}: Taken, checked: CheckedPosts): Promise<void> {
+  const read = {accepted: checked.accepted.length, refused: checked.refused.length, content: JSON.stringify(checked)}
+  if (again) {
+    const row = await previewedImport(work, id)
+    const job = row.jobId ? await jobProgress(work.db, row.jobId) : null
+    if (job?.state === 'waiting' || job?.state === 'running') throw conflict('positionImport.problem.underWay')
+    return positionImports.change(work, row, {...read, jobId: null}, 'read-again')
+  }
+  const {accountId, name: accountName} = work.actor
+  const row = {...read, fileName: name.slice(0, 255), accountId, accountName, uploadedAt: work.now}
+  await positionImports.insert(work, {...row, state: 'previewed'}, id)
+  positionImports.tell(work, {id}, 'uploaded', {after: positionImports.fieldsOf(row)})
 }
 
 /**
  * Plans the job to add the rows without problems.
- * @throws Refusal not-found; conflict when that was planned before or there are no such rows
+ * @throws Refusal not-found; conflict when it was applied, has changed since `version`, or there are no such rows
  */
-export async function planPositions(work: Work, id: string): Promise<string> {
+export async function planPositions(work: Work, id: string, version?: number): Promise<string> {
   const row = await previewedImport(work, id)
+  if (version !== undefined && version !== row.version)
+    throw conflict(row.jobId ? 'refusal.changed' : 'listed.readAgain')
+  if (row.accepted === 0) throw conflict('positionImport.problem.nothing')
   const jobId = await planJob(work.db, {
     kind: applyPositionsJob,
     payload: {importId: id},
@@ -82,7 +84,6 @@ export async function planPositions(work: Work, id: string): Promise<string> {
 async function previewedImport(work: Work, id: string): Promise<PositionImportTable> {
   const row = await positionImports.held(work, id, 'read', null)
   if (row.state !== 'previewed') throw conflict('positionImport.problem.applied')
-  if (row.accepted === 0) throw conflict('positionImport.problem.nothing')
   return row
 }
 
@@ -96,9 +97,12 @@ export const applyPositions: JobRunner = async (parts, run) => {
   try {
     return await inWork(parts, run.caller, async (work) => {
       const row = await previewedImport(work, String(run.payload.importId))
-      const {accepted} = JSON.parse(row.content) as {accepted: ReadPost[]}
+      const {accepted} = JSON.parse(row.content) as CheckedPosts
       const open = new Set((await allUnits(work.db)).filter(({closedOn}) => closedOn === null).map(({id}) => id))
-      const mayAdd = ({post: {unitId}}: ReadPost) => open.has(unitId) && can(work.ability, 'keep', 'Position', {unitId})
+      const numbers = accepted.map(({post}) => post.number)
+      const used = await usedNumbers(work.db, numbers)
+      const mayAdd = ({post, post: {unitId}}: ReadPost) =>
+        !used.has(postKey(post)) && open.has(unitId) && can(work.ability, 'keep', 'Position', {unitId})
       if (!accepted.every(mayAdd)) throw conflict('positionImport.problem.changed')
       for (let done = 0; done < accepted.length; done += atOnce) {
         await addPosts(work, accepted.slice(done, done + atOnce))

@@ -3,9 +3,12 @@ import type {Given} from '../../platform/http/form-route.ts'
 import type {JobProgress} from '../../platform/jobs/index.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Message} from '../../platform/refusal.ts'
-import {problemsSaid, rowsShown, sendListPage} from '../workbook/listed.page.ts'
+import {rowAt} from '../../platform/table/reading.ts'
+import type {readingPanel} from '../../platform/table/sent/sent.page.ts'
+import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../workbook/listed.page.ts'
 import {levelsName, positionsAddress} from './position.ts'
 import {
+  type CheckedPosts,
   columns,
   positionImportAddress,
   positionImportsAddress,
@@ -28,13 +31,19 @@ export function sendPositionsPage(given: Given, t: Translate) {
   return sendListPage(place, columns, (field) => t(`positionImport.column.${field}`), given, t)
 }
 
-type Seen = {row: PositionImportTable; job: JobProgress | null; query: {view?: string; after?: string}; t: Translate}
+type Seen = {
+  row: PositionImportTable
+  job: JobProgress | null
+  underWay: boolean
+  reading: ReturnType<typeof readingPanel>
+  query: {view?: string; after?: string}
+  t: Translate
+}
 
 /** A preview. Rows with problems come first, because somebody has to correct them. */
-export function positionImportPage({row, job, query, t}: Seen) {
-  const content = JSON.parse(row.content) as {accepted: ReadPost[]; refused: RefusedPost[]}
+export function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
+  const content = JSON.parse(row.content) as CheckedPosts
   const address = positionImportAddress(row.id)
-  const underWay = row.state === 'previewed' && (job?.state === 'waiting' || job?.state === 'running')
   const say = ({key, values}: Message) => t(key, values)
   const views: Record<'refused' | 'accepted', (ReadPost | RefusedPost)[]> = {
     refused: content.refused,
@@ -56,6 +65,7 @@ export function positionImportPage({row, job, query, t}: Seen) {
     state: {tone: row.state === 'applied' ? 'good' : 'info', label: t(`positionImport.state.${row.state}`)},
     sentence: t(`positionImport.sentence.${row.state}`, {accepted: row.accepted, refused: row.refused}),
     underWay,
+    reading,
     progress:
       underWay && job ? {id: 'progress', label: t('positionImport.adding'), percent: job.percent, note: null} : null,
     failed: job?.state === 'failed' && job.error ? say(job.error) : null,
@@ -65,9 +75,11 @@ export function positionImportPage({row, job, query, t}: Seen) {
             action: `${address}/application`,
             label: t('positionImport.apply', {count: row.accepted}),
             what: t('positionImport.applyWhat', {count: row.accepted}),
+            version: row.version,
             follows: [
               t('positionImport.applyLinks'),
               ...(row.refused > 0 ? [t('positionImport.applyLeaves', {count: row.refused})] : []),
+              ...unansweredSaid(reading, t),
             ],
           },
           t,
@@ -80,7 +92,7 @@ export function positionImportPage({row, job, query, t}: Seen) {
     items: shown.map((each) =>
       'post' in each
         ? {
-            row: each.row,
+            ...rowAt(each.row, content.sheets ?? []),
             number: each.post.number,
             title: each.post.title,
             kind: each.post.kind,
@@ -89,7 +101,7 @@ export function positionImportPage({row, job, query, t}: Seen) {
             problems: [],
           }
         : {
-            row: each.row,
+            ...rowAt(each.row, content.sheets ?? []),
             number: each.number,
             title: each.title,
             kind: null,

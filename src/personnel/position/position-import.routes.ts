@@ -1,17 +1,21 @@
 import {canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
+import {actionRoute, callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
+import {readForm} from '../../platform/http/read-form.ts'
 import {sendWorkbook} from '../../platform/http/send-workbook.ts'
 import {idPattern} from '../../platform/ids.ts'
 import {jobProgress} from '../../platform/jobs/index.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {receiveTable} from '../../platform/table/sent/sent.actions.ts'
+import {readingPanel} from '../../platform/table/sent/sent.page.ts'
+import {sentOf} from '../../platform/table/sent/sent.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
-import {atFile, sheetSent} from '../workbook/listed-rows.ts'
-import {keepPreview, planPositions, previewPositions} from './position-import.actions.ts'
+import {seenReading} from '../workbook/listed.ts'
+import {planPositions} from './position-import.actions.ts'
 import {positionImportPage, sendPositionsPage} from './position-import.page.ts'
 import {positionImports} from './position-import.store.ts'
 import {positionImportsAddress} from './position-import.ts'
@@ -22,7 +26,7 @@ export function positionImportRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: positionImportsAddress,
     show: async (ctx, given) => showSend(ctx, parts, given),
-    submit: (ctx) => submitFile(ctx, parts),
+    submit: (ctx) => receiveTable(ctx, parts, 'positions'),
   })
   router.get(`${positionImportsAddress}/example.xlsx`, async (ctx) => {
     requireKeep(ctx as Ctx)
@@ -31,7 +35,9 @@ export function positionImportRoutes(router: Routes, parts: Parts): void {
   })
   router.get(`${positionImportsAddress}/:id`, (ctx) => showImport(ctx as Ctx, parts))
   actionRoute(router, `${positionImportsAddress}/:id/application`, async (ctx) => ({
-    location: await inWork(parts, callerOf(ctx), (work) => planPositions(work, String(ctx.params.id))),
+    location: await inWork(parts, callerOf(ctx), (work) =>
+      planPositions(work, String(ctx.params.id), readForm(seenReading, ctx.state.body).version),
+    ),
     said: {key: 'positionImport.said.planned'},
   }))
 }
@@ -45,14 +51,6 @@ function showSend(ctx: Ctx, parts: Parts, given: Given): void {
   show(ctx, parts, 'personnel/listed/send', sendPositionsPage(given, wordsFor(ctx)), given.status)
 }
 
-async function submitFile(ctx: Ctx, parts: Parts): Promise<Done> {
-  requireKeep(ctx)
-  const file = await sheetSent(ctx.state.uploads)
-  const preview = await atFile(() => previewPositions(parts, ctx.state.caller, file))
-  const location = await inWork(parts, callerOf(ctx), (work) => keepPreview(work, preview))
-  return {location, said: {key: 'positionImport.said.read'}, created: true}
-}
-
 async function showImport(ctx: Ctx, parts: Parts): Promise<void> {
   const {caller, lang} = ctx.state
   const id = String(ctx.params.id)
@@ -60,6 +58,8 @@ async function showImport(ctx: Ctx, parts: Parts): Promise<void> {
   if (!row) throw notFound()
   const job = row.jobId ? await jobProgress(parts.db, row.jobId) : null
   const {events, all} = await timelineFor(parts, caller, 'PositionImport', row.id, lang)
-  const model = positionImportPage({row, job, query: queryOf(ctx), t: wordsFor(ctx)})
+  const underWay = row.state === 'previewed' && (job?.state === 'waiting' || job?.state === 'running')
+  const reading = readingPanel(ctx, await sentOf(parts, id), row.state === 'previewed' && !underWay)
+  const model = positionImportPage({row, job, underWay, reading, query: queryOf(ctx), t: wordsFor(ctx)})
   show(ctx, parts, 'personnel/position/import', {...model, history: events, allHistory: all})
 }

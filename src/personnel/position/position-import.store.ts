@@ -1,7 +1,7 @@
-import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {noun} from '../../platform/noun.ts'
 import {positionImportAddress, postKey} from './position-import.ts'
+import {postsNumbered} from './position-link.store.ts'
 
 /** Whoever sent a workbook of posts may read its events. */
 export const positionImports = noun('positionImport', {
@@ -16,15 +16,5 @@ export const positionImports = noun('positionImport', {
 })
 
 /** The numbers that are in use already, by kind, department and number, also for posts that the reader may not see. */
-export async function usedNumbers(db: Reader, numbers: readonly string[]): Promise<Set<string>> {
-  const used = new Set<string>()
-  await inBatches([...new Set(numbers)], async (batch) => {
-    const rows = await db
-      .selectFrom('position')
-      .select(['kind', 'department', 'number'])
-      .where('number', 'in', batch)
-      .execute()
-    for (const row of rows) used.add(postKey(row))
-  })
-  return used
-}
+export const usedNumbers = async (db: Reader, numbers: readonly string[]): Promise<Set<string>> =>
+  new Set((await postsNumbered(db, numbers)).map(postKey))

@@ -1,10 +1,15 @@
 // Reads posts from a workbook: each row is a post to add, or has all its problems with what to do about them.
 import {zodProblems} from '../../platform/http/zod-problems.ts'
 import type {Message, Problem} from '../../platform/refusal.ts'
+import type {Table} from '../../platform/table/read-table.ts'
+import {rowsNamed} from '../../platform/table/reading.ts'
+import type {TableRow} from '../../platform/table/rows.ts'
+import {cleanCell} from '../../platform/table/texts.ts'
 import type {Day} from '../../platform/thai/day.ts'
-import type {Columns, ListedRow, RowProblem} from '../workbook/listed-rows.ts'
-import type {UnitNamed} from '../workbook/listed-units.ts'
-import {administrations, newPosition, type PositionInput, positionsAddress} from './position.ts'
+import {numberKey} from '../../platform/thai/digits.ts'
+import {type Columns, type RowProblem, rowProblems} from '../workbook/listed.ts'
+import {newPosition, type PositionInput, positionsAddress} from './position.ts'
+import {positionTypes, readPositionLevel, typeOfLevel} from './position-level.ts'
 
 export const positionImportsAddress = `${positionsAddress}/imports`
 export const positionImportAddress = (id: string): string => `${positionImportsAddress}/${id}`
@@ -26,6 +31,7 @@ export const importColumns = {
   since: 'มีผลตั้งแต่',
 } as const
 export type ImportField = keyof typeof importColumns
+export type PostField = ImportField | 'group'
 export const importFields = Object.keys(importColumns) as ImportField[]
 export const columns: Columns<ImportField> = {
   headings: importColumns,
@@ -36,53 +42,59 @@ export type NewPost = PositionInput & {since: Day | null}
 export type ReadPost = {row: number; post: NewPost; unit: string}
 export type RefusedPost = {row: number; number: string; title: string; problems: RowProblem[]}
 
-/** What is needed besides the file: the unit for each name, and the numbers in use. */
+/** What a preview keeps. Each `row` is a place; older previews name no sheets. */
+export type CheckedPosts = {accepted: ReadPost[]; refused: RefusedPost[]; sheets?: string[]}
+
+/** What is needed besides the file: the names of units, and the numbers in use. */
 export type ImportContext = {
-  unitNamed(text: string): UnitNamed
+  unitName(id: string): string
   isUsed(post: Pick<PositionInput, 'kind' | 'department' | 'number'>): boolean
 }
 
 export const postKey = ({kind, department, number}: {kind: string; department: string; number: string}): string =>
-  [kind, department, number].join('\n')
+  [kind, department, numberKey(number)].join('\n')
 
-const administrationOf = (text: string): string => {
-  const said = text.replace(/\s/g, '')
-  if (/ส่วนภูมิภาค$/.test(said)) return administrations[0]
-  return /ส่วนกลาง(ที่ตั้งอยู่ในจังหวัด)?$/.test(said) ? administrations[1] : text
+/** A row as the form of a post would send it. Where no type is given, its level may tell. */
+function givenIn({values}: TableRow<PostField>) {
+  const given = {...values, unitId: values.group || values.unitId}
+  for (const field of ['levelLow', 'levelHigh'] as const) {
+    const type = positionTypes.find((each) => each === given.positionType) ?? null
+    const read = readPositionLevel(values[field] ?? '', type)
+    if (!read.ok) continue
+    given[field] = read.level
+    given.positionType ||= read.type ?? typeOfLevel(read.level) ?? ''
+  }
+  return given
 }
 
 /** Separates posts to add from rows with problems. If two rows have the same number, the second is wrong. */
-export function checkPositionRows(rows: readonly ListedRow<ImportField>[], context: ImportContext, today: Day) {
+export function checkPositionRows(
+  {rows, reading: {sheets}}: Table<PostField>,
+  context: ImportContext,
+  today: Day,
+): CheckedPosts {
   const accepted: ReadPost[] = []
   const refused: RefusedPost[] = []
   const seen = new Map<string, number>()
-  for (const {
-    row: {row},
-    cells,
-  } of rows) {
-    const unit = cells.unitId === '' ? {id: ''} : context.unitNamed(cells.unitId)
-    const given = {
-      ...cells,
-      unitId: 'id' in unit ? unit.id : 'x',
-      administration: administrationOf(cells.administration),
-    }
-    const read = newPosition.safeParse(given)
-    const problems = read.success ? [] : zodProblems(read.error).map((problem) => told(problem))
-    if ('problem' in unit) problems.push({column: importColumns.unitId, ...unit})
+  for (const each of rows) {
+    const {place: row, written} = each
+    const read = newPosition.safeParse(givenIn(each))
+    const problems = rowProblems(each, read.success || each.alone ? [] : zodProblems(read.error).map(told))
     const {since} = read.success ? read.data : {since: null}
     if (since !== null && since > today)
       problems.push(told({field: 'since', message: {key: 'position.problem.dayAhead', values: {today}}}))
     if (read.success) {
       const key = postKey(read.data)
       const before = seen.get(key)
-      if (before !== undefined) problems.push(inNumber('twice', {row: before}))
+      if (before !== undefined) problems.push(inNumber('twice', {row: rowsNamed([before], sheets)}))
       else if (context.isUsed(read.data)) problems.push(inNumber('used', {number: read.data.number}))
       else seen.set(key, row)
     }
-    if (read.success && problems.length === 0) accepted.push({row, post: read.data, unit: cells.unitId})
-    else refused.push({row, number: cells.number, title: cells.title, problems})
+    if (read.success && problems.length === 0)
+      accepted.push({row, post: read.data, unit: context.unitName(read.data.unitId)})
+    else refused.push({row, number: cleanCell(written.number), title: cleanCell(written.title), problems})
   }
-  return {accepted, refused}
+  return {accepted, refused, sheets}
 }
 
 const inNumber = (why: 'twice' | 'used', values: Message['values']): RowProblem => ({

@@ -1,20 +1,13 @@
 // The two pages for a list in a workbook: the form to send it, and the preview of its rows.
-import {type FieldDefinition, formModel} from '../../platform/http/form.ts'
+import {formModel} from '../../platform/http/form.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import type {Crumb} from '../../platform/http/page.ts'
 import {newId} from '../../platform/ids.ts'
 import type {Translate} from '../../platform/messages/index.ts'
-import type {Columns, RowProblem} from './listed-rows.ts'
+import {tableField} from '../../platform/table/sent/sent.page.ts'
+import {type Columns, mostRows, type RowProblem} from './listed.ts'
 
 type SendPlace = {title: string; above: Crumb[]; lead: string; action: string; back: string}
-
-const file: FieldDefinition = {
-  name: 'file',
-  kind: 'file',
-  label: 'listed.file',
-  help: 'listed.fileHelp',
-  accept: '.xlsx,.csv',
-}
 
 /** The form to send a list, with a guide to its columns: `means` says how to fill in each one. */
 export function sendListPage<F extends string>(
@@ -34,7 +27,7 @@ export function sendListPage<F extends string>(
       need: t(required.includes(field) ? 'listed.needed' : 'listed.optional'),
       means: means(field),
     })),
-    form: formModel({fields: [file], submission: newId()}, {}, given.problems, t),
+    form: formModel({fields: [tableField('listed.file', mostRows)], submission: newId()}, {}, given.problems, t),
   }
 }
 
@@ -42,7 +35,7 @@ const shownRows = 50
 
 type Asked = {view?: string; after?: string}
 
-/** One page of a tab of the rows. Without a tab in the address, it is the first one that has rows. */
+/** One page of a tab of the rows, by their places. Without a tab in the address, it is the first one that has rows. */
 export function rowsShown<V extends string, R extends {row: number}>(
   views: Readonly<Record<V, readonly R[]>>,
   address: string,
@@ -77,3 +70,7 @@ export const problemsSaid = (problems: readonly RowProblem[], t: Translate) =>
     problem: t(problem.key, problem.values),
     todo: todo && t(todo.key, todo.values),
   }))
+
+/** What a button that applies a list says of the questions that are still open. */
+export const unansweredSaid = (reading: {questions: readonly unknown[]} | null, t: Translate): string[] =>
+  reading?.questions.length ? [t('import.apply.unanswered', {count: reading.questions.length})] : []

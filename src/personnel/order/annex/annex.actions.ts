@@ -1,34 +1,49 @@
 // Adds many people to a draft from a workbook. The workbook is read and checked again each time somebody looks at it,
 // because the register may have changed meanwhile.
-import {storeFile} from '../../../platform/files/index.ts'
-import type {Upload} from '../../../platform/http/context.ts'
-import {conflict} from '../../../platform/refusal.ts'
+
+import {can} from '../../../platform/access/ability.ts'
+import type {Reader} from '../../../platform/db/database.ts'
+import {conflict, forbidden, notFound} from '../../../platform/refusal.ts'
 import type {Keys} from '../../../platform/secrets.ts'
-import {type Sheet, textOf} from '../../../platform/sheets/cell.ts'
-import type {SheetKind} from '../../../platform/sheets/file-kind.ts'
-import {keptUntil} from '../../../platform/table/sent/sent.actions.ts'
-import type {Work} from '../../../platform/work.ts'
+import type {Parts} from '../../../platform/slice.ts'
+import {markOf} from '../../../platform/table/answer/answer.ts'
+import type {Table} from '../../../platform/table/read-table.ts'
+import {rowsNamed} from '../../../platform/table/reading.ts'
+import type {Intake} from '../../../platform/table/sent/sent.intake.ts'
+import type {About} from '../../../platform/table/sent/sent.ts'
+import type {Caller, Work} from '../../../platform/work.ts'
 import {allUnits} from '../../unit/unit.store.ts'
-import {listedRows, type RowProblem, sheetFile} from '../../workbook/listed-rows.ts'
-import {listedUnits} from '../../workbook/listed-units.ts'
+import type {RowProblem} from '../../workbook/listed.ts'
+import {officeOfSender} from '../../workbook/office.ts'
+import {unitsFor} from '../../workbook/unit-words.ts'
 import {problemsOfLines} from '../effect/effect.ts'
 import {actionOfLines, lastPlace, problemsOfGiven, rowsOfLines, type Sight} from '../line/line.actions.ts'
 import type {GivenLine} from '../line/line.ts'
 import {draftOf} from '../order.actions.ts'
-import {insertLines, linesOf, officialsByIds, orders} from '../order.store.ts'
+import {actionSaid, insertLines, linesOf, officialsByIds, orders} from '../order.store.ts'
 import {undoes} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {type AnnexRow, annexColumns, annexesAddress, annexHeadings, atCell, atOrderCell, readAnnexRow} from './annex.ts'
+import {
+  type AnnexRow,
+  annexColumns,
+  annexesAddress,
+  annexHeadings,
+  atCell,
+  atOrderCell,
+  nameIn,
+  type ReadField,
+  readAnnexRow,
+} from './annex.ts'
+import {annexForm} from './annex-form.ts'
 import {annexPeople} from './people.store.ts'
 
 export const annexSubject = 'OrderAnnex'
 
-/** `present`: rows that are in the draft already, exactly as written. */
+/** `present`: rows that are in the draft already, exactly as written. Each `row` is a place. */
 export type CheckedAnnex = {
-  headings: string[]
   accepted: TakenRow[]
   present: TakenRow[]
-  refused: {row: number; name: string; cells: string[]; problems: RowProblem[]}[]
+  refused: {row: number; name: string; problems: RowProblem[]}[]
 }
 export type TakenRow = {row: number; name: string; line: OrderLineTable}
 
@@ -37,34 +52,23 @@ export async function checkAnnex(
   sight: Sight,
   keys: Pick<Keys, 'index'>,
   order: OrderTable,
-  sheet: Sheet,
+  {rows, reading: {sheets}}: Table<ReadField>,
 ): Promise<CheckedAnnex> {
   const {db, ability} = sight
   const action = await actionOfLines(db, order)
-  const columns = annexColumns(action)
-  if (!columns) throw conflict('annex.problem.oneByOne')
-  const rows = listedRows(sheet, columns)
-  const context = {
-    personNamed: await annexPeople(db, ability, keys, rows),
-    unitNamed: listedUnits(await allUnits(db), () => true),
-  }
-  const checked: CheckedAnnex = {
-    headings: (sheet.rows[0]?.cells ?? []).map((cell) => textOf(cell)),
-    accepted: [],
-    present: [],
-    refused: [],
-  }
-  const refuse = ({row: {row, cells}, cells: {name}}: AnnexRow, problems: RowProblem[]) =>
-    checked.refused.push({row, name, cells: cells.map((cell) => textOf(cell)), problems})
+  const personNamed = await annexPeople(db, ability, keys, rows)
+  const checked: CheckedAnnex = {accepted: [], present: [], refused: []}
+  const refuse = (row: AnnexRow, problems: RowProblem[]) =>
+    checked.refused.push({row: row.place, name: nameIn(row), problems})
   const read: {row: AnnexRow; given: GivenLine}[] = []
   const seen = new Map<string, number>()
   for (const row of rows) {
-    const {given, problems = []} = readAnnexRow(action, row, context)
+    const {given, problems = []} = readAnnexRow(action, row, personNamed)
     const before = given && seen.get(given.officialId)
     if (!given) refuse(row, problems)
-    else if (before !== undefined) refuse(row, [twice(before)])
+    else if (before !== undefined) refuse(row, [twice(rowsNamed([before], sheets))])
     else {
-      seen.set(given.officialId, row.row.row)
+      seen.set(given.officialId, row.place)
       read.push({row, given})
     }
   }
@@ -87,7 +91,7 @@ export async function checkAnnex(
   for (const each of wanted) {
     const {row, line} = each
     const wrong = [...each.problems, ...(standing.get(line.id) ?? [])]
-    const taken = {row: row.row.row, name: row.cells.name, line}
+    const taken = {row: row.place, name: nameIn(row), line}
     if (isPresent(each)) checked.present.push(taken)
     else if (wrong.length > 0) refuse(row, wrong)
     else checked.accepted.push(taken)
@@ -96,7 +100,7 @@ export async function checkAnnex(
   return checked
 }
 
-const twice = (row: number): RowProblem => ({
+const twice = (row: string): RowProblem => ({
   column: annexHeadings.name,
   problem: {key: 'annex.problem.twice', values: {row}},
   todo: {key: 'annex.todo.twice'},
@@ -108,18 +112,45 @@ const saysTheSame = (line: OrderLineTable, other: OrderLineTable | undefined): b
   other !== undefined &&
   Object.entries(line).every(([name, value]) => ownOfLine.has(name) || value === other[name as keyof OrderLineTable])
 
-/** Stores a workbook with its draft, encrypted and for a limited time. @returns the address of its page */
-export async function keepAnnex(
-  work: Work,
-  keys: Keys,
-  orderId: string,
-  sent: Upload & {kind: SheetKind},
-): Promise<string> {
-  const {id: subjectId, unitId} = await draftOf(work, orderId)
-  const expiresAt = await keptUntil(work)
-  const place = {subject: annexSubject, subjectId, unitId}
-  const id = await storeFile(work, {...sheetFile(sent), ...place, sealWith: keys, expiresAt})
-  return `${annexesAddress(orderId)}/${id}`
+/** @throws Refusal conflict when this kind of order takes no list */
+export async function columnsOf(db: Reader, order: OrderTable) {
+  const action = await actionSaid(db, order)
+  const columns = action && annexColumns(action)
+  if (!columns) throw conflict('annex.problem.oneByOne')
+  return columns
+}
+
+export async function formOf(db: Reader, order: OrderTable) {
+  const units = unitsFor(await allUnits(db), () => true)
+  return annexForm(await columnsOf(db, order), units)
+}
+
+/** An annex is kept with its draft. @throws Refusal not-found, forbidden; conflict when it is no longer a draft */
+export async function annexIntake(
+  {db}: Parts,
+  {actor, ability}: Caller,
+  {orderId = ''}: About,
+): Promise<Intake<ReadField>> {
+  const order = await orders.one(db, ability, orderId)
+  if (!order) throw notFound()
+  if (!can(ability, 'draft', 'Order', order)) throw forbidden()
+  if (order.state !== 'draft') throw conflict('order.problem.notADraft')
+  return {
+    office: await officeOfSender(db, actor),
+    from: {label: 'annex.title', href: annexesAddress(orderId)},
+    keptWith: () => ({subject: annexSubject, subjectId: orderId, unitId: order.unitId}),
+    form: await formOf(db, order),
+    async take(work, {id}) {
+      await draftOf(work, orderId)
+      return {location: `${annexesAddress(orderId)}/${id}`, said: {key: 'annex.said.read'}}
+    },
+  }
+}
+
+/** It follows from what was read, because an answer that a colleague gives for another file changes that too. */
+export function versionOf({rows}: Table<ReadField>): number {
+  const read = rows.filter(({problems}) => problems.length === 0).map(({values}) => values)
+  return Number.parseInt(markOf(JSON.stringify(read)).slice(0, 12), 16)
 }
 
 /**
@@ -127,9 +158,9 @@ export async function keepAnnex(
  * @returns how many there were
  * @throws Refusal conflict when the order is no longer a draft, or when no row is free of problems
  */
-export async function takeAnnex(work: Work, keys: Keys, orderId: string, sheet: Sheet): Promise<number> {
+export async function takeAnnex(work: Work, keys: Keys, orderId: string, table: Table<ReadField>): Promise<number> {
   const order = await draftOf(work, orderId)
-  const {accepted} = await checkAnnex(work, keys, order, sheet)
+  const {accepted} = await checkAnnex(work, keys, order, table)
   if (accepted.length === 0) throw conflict('annex.problem.nothing')
   const last = lastPlace(await linesOf(work.db, orderId))
   await insertLines(

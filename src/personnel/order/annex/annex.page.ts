@@ -2,10 +2,12 @@ import type {ShownFile} from '../../../platform/files/index.ts'
 import {confirmButton} from '../../../platform/http/form-page.ts'
 import type {Given} from '../../../platform/http/form-route.ts'
 import type {Translate} from '../../../platform/messages/index.ts'
+import {rowAt} from '../../../platform/table/reading.ts'
+import type {readingPanel} from '../../../platform/table/sent/sent.page.ts'
 import {levelName} from '../../official/official.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
-import {problemsSaid, rowsShown, sendListPage} from '../../workbook/listed.page.ts'
-import type {Columns} from '../../workbook/listed-rows.ts'
+import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../../workbook/listed.page.ts'
+import type {Columns} from '../../workbook/listed.ts'
 import {orderAddress} from '../order.ts'
 import {above} from '../order-form.page.ts'
 import {renewalWords} from '../renewal/renewal.ts'
@@ -32,12 +34,19 @@ export function sendAnnexPage(
   return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), given, t), sent}
 }
 
-type Seen = {file: Pick<ShownFile, 'id' | 'name'>; annex: CheckedAnnex; directory: Directory}
+type Seen = {
+  file: Pick<ShownFile, 'id' | 'name'>
+  annex: CheckedAnnex
+  directory: Directory
+  reading: ReturnType<typeof readingPanel>
+  sheets: readonly string[]
+  version: number
+}
 
 /** What each row would do. Rows with problems come first, because somebody has to correct them. */
 export function annexPage(
   order: OrderTable,
-  {file, annex, directory}: Seen,
+  {file, annex, directory, reading, sheets, version}: Seen,
   query: Record<string, string>,
   t: Translate,
 ) {
@@ -57,6 +66,7 @@ export function annexPage(
       {label: file.name, href: null},
     ],
     sentence: t('annex.sentence', {accepted: count, refused: wrong}),
+    reading,
     apply:
       count > 0
         ? confirmButton(
@@ -64,7 +74,12 @@ export function annexPage(
               action: `${address}/application`,
               label: t('annex.apply', {count}),
               what: t('annex.applyWhat', {count, subject: order.subject}),
-              follows: [t('annex.applyDraft'), ...(wrong > 0 ? [t('annex.applyLeaves', {count: wrong})] : [])],
+              follows: [
+                t('annex.applyDraft'),
+                ...(wrong > 0 ? [t('annex.applyLeaves', {count: wrong})] : []),
+                ...unansweredSaid(reading, t),
+              ],
+              version,
             },
             t,
           )
@@ -74,7 +89,7 @@ export function annexPage(
     ...paged,
     wrong: view === 'refused',
     items: shown.map((each) => ({
-      row: each.row,
+      ...rowAt(each.row, sheets),
       name: each.name,
       says: 'line' in each ? saidBy(each, directory, t) : null,
       problems: 'problems' in each ? problemsSaid(each.problems, t) : [],

@@ -1,9 +1,10 @@
 // The annex of an order (บัญชีแนบท้าย) as a workbook: one row per official, with what changes for him.
 import {zodProblems} from '../../../platform/http/zod-problems.ts'
 import type {Message, Problem} from '../../../platform/refusal.ts'
-import {readPositionLevel, readPositionType} from '../../position/position-level.ts'
-import type {Columns, listedRows, RowProblem} from '../../workbook/listed-rows.ts'
-import type {UnitNamed} from '../../workbook/listed-units.ts'
+import type {TableRow} from '../../../platform/table/rows.ts'
+import {cleanCell} from '../../../platform/table/texts.ts'
+import {type PositionType, readPositionLevel, typeOfLevel} from '../../position/position-level.ts'
+import {type Columns, type RowProblem, rowProblems} from '../../workbook/listed.ts'
 import {type GivenLine, newLine} from '../line/line.ts'
 import {type OrderAction, orderAddress} from '../order.ts'
 import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
@@ -62,46 +63,30 @@ export function annexColumns(action: OrderAction): Columns<AnnexField> | null {
   return {headings: Object.fromEntries(headings), required: ['name', ...fields.needs]}
 }
 
-export type AnnexRow = ReturnType<typeof listedRows<AnnexField>>[number]
+/** With the columns that offices have and the example has not. */
+export type ReadField = AnnexField | 'surname' | 'toPlace'
+export type AnnexRow = TableRow<ReadField>
+export type PersonNamed = (nationalId: string, name: string) => {id: string} | RowProblem
 
-/** What is needed besides the file: which official and which unit a row means. */
-export type AnnexContext = {
-  personNamed(cells: AnnexRow['cells']): {id: string} | RowProblem
-  unitNamed(text: string): UnitNamed
-}
+export const nameIn = ({values: {name, surname}}: AnnexRow): string => [name, surname].filter(Boolean).join(' ')
 
 /** Reads a row as a line of the order, or returns everything that is wrong with it. */
-export function readAnnexRow(action: OrderAction, {cells}: AnnexRow, context: AnnexContext) {
-  const problems: RowProblem[] = []
-  const person = context.personNamed(cells)
-  if ('problem' in person) problems.push(person)
-  const given: Record<string, string | undefined> = {...cells, officialId: 'id' in person ? person.id : 'x'}
-  const wrong = (field: AnnexField, {problem, todo}: {problem: Message; todo: Message | null}) => {
-    problems.push({column: annexHeadings[field], problem, todo})
-    given[field] = ''
-  }
-  if (cells.toUnitId) {
-    const unit = context.unitNamed(cells.toUnitId)
-    if ('problem' in unit) wrong('toUnitId', unit)
-    else given.toUnitId = unit.id
-  }
-  if (cells.toPositionType) {
-    const read = readPositionType(cells.toPositionType)
-    if (read.ok) given.toPositionType = read.type
-    else wrong('toPositionType', {problem: read.problem, todo: read.hint})
-  }
-  if (cells.toPositionLevel) {
-    const read = readPositionLevel(cells.toPositionLevel, null)
+export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: PersonNamed) {
+  const {values, written} = row
+  const found: RowProblem[] = []
+  const person = personNamed(values.nationalId ?? '', nameIn(row))
+  if ('problem' in person && !row.problems.some(({column}) => column === annexHeadings.nationalId)) found.push(person)
+  const given = {...values, officialId: 'id' in person ? person.id : 'x'}
+  // here a dash says that there is none, which is more than an empty cell does
+  if (cleanCell(written.consent) === '-') given.consent = 'no'
+  if (values.toPositionLevel) {
+    const read = readPositionLevel(values.toPositionLevel, (values.toPositionType || null) as PositionType | null)
     if (read.ok) given.toPositionLevel = read.level
-    else wrong('toPositionLevel', {problem: read.problem, todo: read.hint})
-  }
-  if (cells.consent) {
-    given.consent = /^(มี|ยินยอม|yes|✓|\/)$/i.test(cells.consent) ? 'yes' : 'no'
-    if (given.consent === 'no' && !/^(ไม่มี|no|-)$/i.test(cells.consent))
-      wrong('consent', {problem: {key: 'annex.problem.consent'}, todo: null})
+    else found.push({column: annexHeadings.toPositionLevel, problem: read.problem, todo: read.hint})
+    if (read.ok && !typeOfLevel(read.level)) given.toPositionType ||= read.type ?? ''
   }
   const read = action === 'renew' ? renewalLine.transform(lineOfRenewal).safeParse(given) : newLine.safeParse(given)
-  if (!read.success) problems.push(...zodProblems(read.error).map((problem) => atCell(problem)))
+  const problems = rowProblems(row, [...found, ...(read.success ? [] : zodProblems(read.error).map(atCell))])
   return problems.length === 0 && read.success ? {given: read.data as GivenLine} : {problems}
 }
 

@@ -2,7 +2,7 @@
 import type {Translate} from '../../../platform/messages/index.ts'
 import {writeWorkbook} from '../../../platform/sheets/write-workbook.ts'
 import type {WrittenCell} from '../../../platform/sheets/written-cell.ts'
-import type {Columns} from '../../workbook/listed-rows.ts'
+import type {Columns} from '../../workbook/listed.ts'
 import type {AnnexField} from './annex.ts'
 
 /** The ids have a valid check digit, but begin with 9, which is never issued. */

@@ -4,12 +4,11 @@ import {inBatches} from '../../../platform/db/batches.ts'
 import type {Reader} from '../../../platform/db/database.ts'
 import type {Keys} from '../../../platform/secrets.ts'
 import {cleanText} from '../../../platform/thai/clean-text.ts'
-import {readNationalId} from '../../../platform/thai/national-id.ts'
 import {sortKey} from '../../../platform/thai/sort-key.ts'
 import {splitTitle} from '../../../platform/thai/title.ts'
 import {nationalIdIndex} from '../../official/official-row.ts'
-import type {RowProblem} from '../../workbook/listed-rows.ts'
-import {type AnnexContext, type AnnexRow, annexHeadings} from './annex.ts'
+import type {RowProblem} from '../../workbook/listed.ts'
+import {type AnnexRow, annexHeadings, nameIn, type PersonNamed} from './annex.ts'
 
 /** Looks up all rows together. */
 export async function annexPeople(
@@ -17,24 +16,22 @@ export async function annexPeople(
   ability: Ability,
   keys: Pick<Keys, 'index'>,
   rows: readonly AnnexRow[],
-): Promise<AnnexContext['personNamed']> {
+): Promise<PersonNamed> {
   const indexes = new Map<string, string>()
   const names = new Set<string>()
-  for (const {cells} of rows) {
-    const read = readNationalId(cells.nationalId ?? '')
-    if (read.ok) indexes.set(read.id, nationalIdIndex(keys, read.id))
-    else for (const name of namesSaid(cells.name)) names.add(keyOf(name))
+  for (const row of rows) {
+    const {nationalId} = row.values
+    if (nationalId) indexes.set(nationalId, nationalIdIndex(keys, nationalId))
+    else for (const name of namesSaid(nameIn(row))) names.add(keyOf(name))
   }
   // checked here, because within the query this condition makes the database walk the units instead of the names
   const isSeen = (person: Person) => can(ability, 'read', 'Official', person)
   const known = (await officialsWith(db, 'nationalIdIndex', indexes.values())).filter(isSeen)
   const byIndex = new Map(known.map((person) => [person.nationalIdIndex, person]))
   const byName = Map.groupBy((await officialsWith(db, 'sortKey', names)).filter(isSeen), ({sortKey: key}) => key)
-  return ({nationalId = '', name}) => {
+  return (nationalId, name) => {
     if (nationalId !== '') {
-      const read = readNationalId(nationalId)
-      if (!read.ok) return wrong('nationalId', read.problem.key, 'checkId', read.problem.values)
-      const person = byIndex.get(indexes.get(read.id) ?? '')
+      const person = byIndex.get(indexes.get(nationalId) ?? '')
       if (!person) return wrong('nationalId', 'annex.problem.unknownId', 'checkId')
       return name === '' || isCalled(person, name) ? person : wrong('name', 'annex.problem.otherName', 'otherName')
     }
@@ -67,14 +64,9 @@ function isCalled({title, firstName, surname}: Person, name: string): boolean {
   return called.includes(bare(name)) || namesSaid(name).some((each) => called.includes(bare(each)))
 }
 
-const wrong = (
-  field: 'nationalId' | 'name',
-  key: string,
-  todo: string,
-  values?: RowProblem['problem']['values'],
-): RowProblem => ({
+const wrong = (field: 'nationalId' | 'name', key: string, todo: string): RowProblem => ({
   column: annexHeadings[field],
-  problem: values ? {key, values} : {key},
+  problem: {key},
   todo: {key: `annex.todo.${todo}`},
 })
 
