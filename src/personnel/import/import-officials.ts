@@ -10,8 +10,8 @@ import {readSetting} from '../../platform/settings/index.ts'
 import {parseSheets} from '../../platform/sheets/parse-sheet.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {answersOf, remember} from '../../platform/table/answer/answer.ts'
-import {chosen, said} from '../../platform/table/asking.ts'
-import type {Answers, Question, Reading} from '../../platform/table/reading.ts'
+import type {Answers} from '../../platform/table/reading.ts'
+import {answeredBy} from '../../platform/table/told-questions.ts'
 import {type Caller, inWork, type Work} from '../../platform/work.ts'
 import {newRow} from '../official/official-row.ts'
 import {officeOfSender} from '../workbook/office.ts'
@@ -69,14 +69,6 @@ export async function importOfficials(
     }),
   )
 }
-
-/** The questions that these answers settle. An answer that settles none gets a remark. */
-const answeredBy = (answers: Answers, {questions, remarks}: Reading): Question[] =>
-  Object.entries(answers).flatMap(([id, answer]) => {
-    const question = questions.find((each) => each.id === id && chosen(each.choices, answer))
-    if (!question) remarks.push({problem: said('remark.notAsked', {id})})
-    return question ?? []
-  })
 
 const read = async (bytes: Uint8Array, reading: ReadingOptions, {alone}: ImportOptions): Promise<WorkbookReading> =>
   alone ? readOfficials(await parseSheets(bytes), reading) : readOfficialsFile(bytes, reading)

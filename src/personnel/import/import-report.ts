@@ -1,7 +1,8 @@
 // The report of an import for the command line and for other programs: the output of `import officials --json`.
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Message} from '../../platform/refusal.ts'
-import {type CellProblem, openQuestions, type Remark, rowAt} from '../../platform/table/reading.ts'
+import {type CellProblem, type Remark, rowAt} from '../../platform/table/reading.ts'
+import {type ToldQuestion, toldQuestions} from '../../platform/table/told-questions.ts'
 import {headingOf} from '../workbook/columns.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import type {ImportCounts} from './import.ts'
@@ -19,8 +20,7 @@ export type ImportReport = ImportCounts & {
   problems: (Place & {column: string; value: string; problem: string; hint: string})[]
   warnings: (Partial<Place> & {column?: string; problem: string})[]
   changes: (Place & {column: string; before: string | null; after: string | null})[]
-  /** Those that are open. Each of the `choices` may be given as the answer; `rows` is how many wait for it. */
-  questions: {id: string; question: string; column?: string; value?: string; choices: string[]; rows: number}[]
+  questions: ToldQuestion[]
 }
 
 export type Reporting = {report: ImportReport; add(planned: readonly Planned[]): void; finish(): ImportReport}
@@ -45,14 +45,7 @@ export function reporting(reading: WorkbookReading, {namesOf}: ImportDirectory, 
     problems: reading.problems.map(problemOf),
     warnings: [...reading.table.remarks, ...reading.warnings].map(warningOf),
     changes: [],
-    questions: openQuestions(reading.table).map(({id, asks, column, value, choices, rows}) => ({
-      id,
-      question: say(asks),
-      ...(column !== undefined && {column}),
-      ...(value !== undefined && {value}),
-      choices: choices.map(({value, label}) => (typeof label === 'string' ? label : value)),
-      rows,
-    })),
+    questions: toldQuestions(reading.table, t),
   }
   const cleared = clearing(namesOf)
   return {

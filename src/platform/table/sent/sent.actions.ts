@@ -75,7 +75,8 @@ function needsLook({reading, rows}: Table, atOnce: boolean): boolean {
   return atOnce && (isAsked || !reading.remarks.every(isOfExtraColumn))
 }
 
-function refuseUnread({reading: {problems}, rows}: Table): void {
+/** @throws Refusal invalid at `file` when it has no rows to take */
+export function refuseUnread({reading: {problems}, rows}: Table): void {
   const missing = problems.filter(({value}) => value === '').map(({column}) => column)
   if (missing.length > 0) throw invalidField('file', 'table.problem.headings', {headings: missing.join(', ')})
   if (problems.length > 0) throw invalid(problems.map(({problem}) => ({field: 'file', message: problem})))
