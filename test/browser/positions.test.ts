@@ -41,7 +41,7 @@ test.serial('HR sends a workbook of posts, sees which row is wrong, and has the 
   const file = {name: 'ตำแหน่ง.xlsx', mimeType: workbookType, buffer: Buffer.from(buffer)}
   await page.getByLabel('ไฟล์รายการ').setInputFiles(file)
   await page.getByRole('button', {name: 'ตรวจไฟล์'}).click()
-  await page.getByText('ไม่พบหน่วยงาน สำนักงานที่ไม่มีอยู่').waitFor()
+  await page.getByText(/ไม่พบหน่วยงาน.*สำนักงานที่ไม่มีอยู่/).waitFor()
   await page.locator('summary', {hasText: 'นำเข้า 2 ตำแหน่ง'}).click()
   await page.getByRole('button', {name: 'นำเข้า 2 ตำแหน่ง'}).click()
   await page.getByRole('progressbar').waitFor()

@@ -92,6 +92,7 @@ export function positionImportPage({row, job, underWay, reading, query, t}: Seen
     items: shown.map((each) =>
       'post' in each
         ? {
+            sheet: null,
             ...rowAt(each.row, content.sheets ?? []),
             number: each.post.number,
             title: each.post.title,
@@ -101,6 +102,7 @@ export function positionImportPage({row, job, underWay, reading, query, t}: Seen
             problems: [],
           }
         : {
+            sheet: null,
             ...rowAt(each.row, content.sheets ?? []),
             number: each.number,
             title: each.title,

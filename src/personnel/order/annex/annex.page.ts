@@ -89,6 +89,7 @@ export function annexPage(
     ...paged,
     wrong: view === 'refused',
     items: shown.map((each) => ({
+      sheet: null,
       ...rowAt(each.row, sheets),
       name: each.name,
       says: 'line' in each ? saidBy(each, directory, t) : null,

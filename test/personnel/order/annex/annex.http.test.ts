@@ -109,7 +109,8 @@ test('bad rows are told at their cells, the good ones are taken, and the bad one
   )
   const annex = sent.location ?? ''
   const {items, total} = (await hr.getJson(annex)).json() as {items: Item[]; total: number}
-  t.is(total, 9)
+  t.is(total, 8)
+  t.regex((await hr.getJson(annex)).json().reading.remarks.items[0].text, /แถวที่ 12/, 'a number alone is no person')
   t.deepEqual(
     items.map(({row, problems}) => [row, problems.map(({column}) => column).join()]),
     [
@@ -120,7 +121,6 @@ test('bad rows are told at their cells, the good ones are taken, and the bad one
       [9, 'ชื่อและนามสกุล'],
       [10, 'ชื่อและนามสกุล'],
       [11, 'ชื่อและนามสกุล'],
-      [12, 'ชื่อและนามสกุล'],
       [13, 'เลขประจำตัวประชาชน'],
     ],
   )
@@ -128,7 +128,7 @@ test('bad rows are told at their cells, the good ones are taken, and the bad one
     for (const {problem, todo} of problems) t.regex(`${problem} ${todo ?? ''}`, /^[^a-z{}]*$/, problem)
   const file = await download(`${annex}/refused.xlsx`)
   const {rows} = await parseSheet(file)
-  t.is(rows.length, 10)
+  t.is(rows.length, 9)
   const heads = rows[0]?.cells.map(textOf) ?? []
   t.true(heads.includes('เหตุผล – เงินเดือนใหม่'))
   t.regex(textOf(rows[1]?.cells[heads.indexOf('เหตุผล – ชื่อและนามสกุล')]), /พ้นจากราชการแล้ว/)
