@@ -22,7 +22,7 @@ import {median, report, startFlags} from './ratio.ts'
 const rounds = 5
 const small = 10_000
 const large = 100_000
-const units = readUnits(readFileSync(new URL('../src/demo/data/units-mukdahan.csv', import.meta.url)))
+const units = await readUnits(readFileSync(new URL('../src/demo/data/units-mukdahan.csv', import.meta.url)))
 
 type Run = {ms: number; mb: number}
 

@@ -6,8 +6,8 @@ import {
   type PositionType,
   salaryCeiling,
 } from '../src/personnel/position/position-level.ts'
-import {readUnits} from '../src/personnel/unit/unit-csv.ts'
 import {isGroup} from '../src/personnel/unit/unit-kind.ts'
+import {readUnits} from '../src/personnel/unit/unit-table.ts'
 import {columns} from '../src/personnel/workbook/columns.ts'
 import type {Unit} from '../src/personnel/workbook/unit-lookup.ts'
 import {type WrittenCell, writeWorkbook} from '../src/platform/sheets/write-workbook.ts'

@@ -171,3 +171,15 @@ once('the command line speaks Thai, and English where the settings beside it say
   t.regex(out, /database/i)
   t.notRegex(out, /ฐานข้อมูล/)
 })
+
+once('units wait for the answer to an unknown word, which is given in a file and remembered', async (t) => {
+  const {run, folder} = await commandLine(t)
+  const [units, answers] = [join(folder, 'units.csv'), join(folder, 'answers.json')]
+  writeFileSync(units, 'ชื่อหน่วยงาน,สังกัด,กระทรวง,ประเภท\nจังหวัดก,,มท,จังหวัด\nคลังก,จังหวัดก,กค,ภูมิภาค\n')
+  const asked = await run('seed', units, '--json')
+  t.is(asked.code, 1)
+  t.like(asked.json(), {added: 0, questions: [{id: 'unitKind:ภูมิภาค', rows: 1}]})
+  writeFileSync(answers, JSON.stringify({'unitKind:ภูมิภาค': 'agency'}))
+  t.like((await run('seed', units, '--answers', answers, '--json')).json(), {added: 2})
+  t.is((await run('seed', units)).code, 0)
+})

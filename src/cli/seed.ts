@@ -1,25 +1,21 @@
-import {readFileSync} from 'node:fs'
-import {readUnits, seedUnits, shippedUnits} from '../personnel/index.ts'
-import {inWork} from '../platform/work.ts'
-import {answer, type Command, type Exit, readArgs, WrongUse, withParts, words} from './command.ts'
+import {fileURLToPath} from 'node:url'
+import {importUnits, shippedUnits} from '../personnel/index.ts'
+import {answer, type Command, readArgs, withParts, words} from './command.ts'
+import {answersIn, fileBytes, questionLine} from './table-file.ts'
 
 export const seed: Command = {
-  usage: {'seed [UNITS.csv]': 'seed'},
-  run(args) {
-    const {positionals, values} = readArgs(args, {})
-    const lines = readUnits(read(positionals[0] ?? shippedUnits))
-    return withParts<Exit>(async (parts, caller) => {
-      const seeded = await inWork(parts, caller, (work) => seedUnits(work, lines))
-      answer(values.json, seeded, () => [words('personnel.unit.said.imported', seeded)])
-      return 0
-    })
+  usage: {'seed [FILE] [--answers FILE]': 'seed'},
+  async run(args) {
+    const {positionals, values} = readArgs(args, {answers: {type: 'string'}})
+    const bytes = await fileBytes(positionals[0] ?? fileURLToPath(shippedUnits))
+    const answers = await answersIn(values.answers)
+    const report = await withParts((parts, caller) => importUnits(parts, caller, {bytes, answers}, words))
+    const {questions, warnings, ...seeded} = report
+    answer(values.json, report, () => [
+      words(questions.length > 0 ? 'personnel.unit.import.waits' : 'personnel.unit.said.imported', seeded),
+      ...questions.map(questionLine),
+      ...warnings.map(({problem}) => problem),
+    ])
+    return questions.length > 0 ? 1 : 0
   },
-}
-
-function read(file: string | URL): Uint8Array {
-  try {
-    return readFileSync(file)
-  } catch (error) {
-    throw new WrongUse('unreadable', {file: String(file), reason: (error as Error).message})
-  }
 }

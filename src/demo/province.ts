@@ -13,7 +13,7 @@ const data = (name: string) => readFileSync(new URL(`data/${name}`, import.meta.
 /** Builds the example province the way an office would: units, the personnel workbook, accounts with their roles. */
 export async function seedProvince(parts: Parts): Promise<void> {
   const installer = await callerOf(parts, consoleActor('demo'))
-  await inWork(parts, installer, (work) => seedUnits(work, readUnits(data('units-mukdahan.csv'))))
+  await inWork(parts, installer, async (work) => seedUnits(work, await readUnits(data('units-mukdahan.csv'))))
   await importOfficials(parts, installer, data('officials-mukdahan.xlsx'), {fileName: 'officials-mukdahan.xlsx'})
   // the governor comes first: nobody could confirm that role yet, and he confirms every other powerful one
   for (const person of [...demoPeople].sort((a, b) => first(b) - first(a))) await settle(parts, installer, person)

@@ -45,7 +45,7 @@ export {directingRank, type Leg, legsBetween, type Tenure, tenureOf} from './off
 export {draftToCite} from './order/draft/draft.offer.ts'
 export {type PostOnDay, postAllowed, postsFound, postsOnDay} from './position/post-holders.store.ts'
 export {provinceOfUnit, unitNamed} from './unit/unit.store.ts'
-export {readUnits, shippedUnits} from './unit/unit-csv.ts'
+export {shippedUnits} from './unit/unit.ts'
 export {directoryFor, directoryOn} from './unit/unit-directory.ts'
 export {isGroup} from './unit/unit-kind.ts'
 export {type Successor, successorOf} from './unit/unit-successor.store.ts'
@@ -58,6 +58,8 @@ export const importOfficials = later(async () => (await import('./import/import-
 export const recordAppraisalResults = later(
   async () => (await import('./entry/appraisal-result.actions.ts')).recordAppraisalResults,
 )
+export const readUnits = async (bytes: Uint8Array) => (await import('./unit/unit-table.ts')).readUnits(bytes)
+export const importUnits = later(async () => (await import('./unit/unit-seed.actions.ts')).importUnits)
 export const seedUnits = later(async () => (await import('./unit/unit-seed.actions.ts')).seedUnits)
 
 /** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */
@@ -103,6 +105,7 @@ export const personnel: Slice = {
     officials: later(async () => (await import('./import/import.actions.ts')).officialsIntake),
     positions: later(async () => (await import('./position/position-import.actions.ts')).positionsIntake),
     annex: later(async () => (await import('./order/annex/annex.actions.ts')).annexIntake),
+    units: later(async () => (await import('./unit/unit-seed.actions.ts')).unitsIntake),
   },
   judged: [judgedOfficial, judgedAppointment, judgedResignation],
   sends: async () => [(await import('./order/paper/paper.page.ts')).orderForm],

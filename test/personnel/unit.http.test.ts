@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {readUnits} from '../../src/personnel/index.ts'
+import {readUnits} from '../../src/personnel/unit/unit-table.ts'
 import type {Role} from '../../src/platform/access/actor.ts'
 import {serve, testParts} from '../support/app.ts'
 import {officialIn} from '../support/officials.ts'

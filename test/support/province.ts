@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs'
 import {insertUnits} from '../../src/personnel/unit/unit.store.ts'
 import type {Unit} from '../../src/personnel/unit/unit.ts'
-import {readUnits} from '../../src/personnel/unit/unit-csv.ts'
+import {readUnits} from '../../src/personnel/unit/unit-table.ts'
 import {newId} from '../../src/platform/ids.ts'
 import type {Parts} from '../../src/platform/slice.ts'
 import {inWork} from '../../src/platform/work.ts'

@@ -14,7 +14,7 @@ const shipped = new URL('../../src/demo/data/units-mukdahan.csv', import.meta.ur
 export async function seededUnits(parts: Parts, table?: string): Promise<SeededUnits> {
   const caller = await consoleCaller(parts)
   const bytes = table === undefined ? readFileSync(shipped) : Buffer.from(table)
-  await inWork(parts, caller, (work) => seedUnits(work, readUnits(bytes)))
+  await inWork(parts, caller, async (work) => seedUnits(work, await readUnits(bytes)))
   const units = await allUnits(parts.db)
   const named = (name: string, parent?: string) => {
     const above = parent === undefined ? undefined : units.find((unit) => unit.name === parent)?.id

@@ -2,16 +2,16 @@ import {readFile} from 'node:fs/promises'
 import {canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {formModel} from '../../platform/http/form.ts'
-import {callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
+import {formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {newId} from '../../platform/ids.ts'
-import {forbidden, invalidField} from '../../platform/refusal.ts'
+import {forbidden} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
-import {inWork} from '../../platform/work.ts'
-import {unitsAddress} from './unit.ts'
-import {readUnits, shippedUnits} from './unit-csv.ts'
+import {receiveTable} from '../../platform/table/sent/sent.actions.ts'
+import {tableField} from '../../platform/table/sent/sent.page.ts'
+import {shippedUnits, unitsAddress} from './unit.ts'
 import {unitKinds} from './unit-kind.ts'
-import {seedUnits} from './unit-seed.actions.ts'
+import {unitsForm} from './unit-table-form.ts'
 
 /** Imports the units of a province from a table, the first step of an installation. */
 export function unitImportRoutes(router: Routes, parts: Parts): void {
@@ -22,7 +22,7 @@ export function unitImportRoutes(router: Routes, parts: Parts): void {
       if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
       show(ctx, parts, 'personnel/unit/import', importPage(ctx, given), given.status)
     },
-    submit: (ctx) => submitTable(ctx, parts),
+    submit: (ctx) => receiveTable(ctx, parts, 'units'),
   })
 }
 
@@ -33,31 +33,10 @@ async function sendExample(ctx: Ctx): Promise<void> {
   ctx.body = `\uFEFF${await readFile(shippedUnits, 'utf8')}`
 }
 
-async function submitTable(ctx: Ctx, parts: Parts): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
-  const file = ctx.state.uploads.find(({field}) => field === 'file')
-  if (!file || file.bytes.length === 0) throw invalidField('file', 'personnel.unit.import.fileMissing')
-  const lines = readUnits(file.bytes)
-  let values = {added: 0, known: 0}
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    values = await seedUnits(work, lines)
-    return unitsAddress
-  })
-  return {location, said: {key: 'personnel.unit.said.imported', values}}
-}
-
 function importPage(ctx: Ctx, given: Given) {
   const t = wordsFor(ctx)
   const title = t('personnel.unit.import.title')
-  const fields = [
-    {
-      name: 'file',
-      kind: 'file' as const,
-      label: 'personnel.unit.import.file',
-      help: 'personnel.unit.import.fileHelp',
-      accept: '.csv,text/csv',
-    },
-  ]
+  const fields = [tableField('personnel.unit.import.file', unitsForm.mostRows)]
   return {
     title,
     crumbs: [
@@ -68,7 +47,8 @@ function importPage(ctx: Ctx, given: Given) {
     back: unitsAddress,
     example: `${unitsAddress}/import/example.csv`,
     submit: t('personnel.unit.import.submit'),
-    columns: (['name', 'abbreviation', 'parent', 'reports_to', 'ministry', 'kind'] as const).map((name) => ({
+    columns: unitsForm.columns.map(({field: name, heading}) => ({
+      heading,
       name,
       means: t(`personnel.unit.import.column.${name}`),
     })),

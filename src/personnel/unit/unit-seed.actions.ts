@@ -1,16 +1,65 @@
+import {canSome} from '../../platform/access/ability.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
 import {newId} from '../../platform/ids.ts'
-import {invalid, type Problem} from '../../platform/refusal.ts'
-import type {Work} from '../../platform/work.ts'
+import type {Translate} from '../../platform/messages/index.ts'
+import {forbidden, invalid, type Problem} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {answersOf, remember} from '../../platform/table/answer/answer.ts'
+import type {Table} from '../../platform/table/read-table.ts'
+import type {Answers} from '../../platform/table/reading.ts'
+import {refuseUnread, tableIn} from '../../platform/table/sent/sent.actions.ts'
+import type {Intake} from '../../platform/table/sent/sent.intake.ts'
+import {answeredBy, toldQuestions} from '../../platform/table/told-questions.ts'
+import {type Caller, inWork, type Work} from '../../platform/work.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
-import {placeProblems, type Unit} from './unit.ts'
+import {placeProblems, type Unit, unitsAddress} from './unit.ts'
 import {unlessAbbreviationTaken} from './unit-change.actions.ts'
-import type {UnitLine} from './unit-csv.ts'
+import {bare, registered, type UnitLine, unitLines} from './unit-table.ts'
+import {type UnitField, unitsForm} from './unit-table-form.ts'
 
 export type Seeded = {added: number; known: number}
 
+/** A table of units has no preview: it is taken whole or not at all. @throws Refusal forbidden */
+export async function unitsIntake(_parts: Parts, {ability}: Caller): Promise<Intake<UnitField>> {
+  if (!canSome(ability, 'import', 'Unit')) throw forbidden()
+  return {
+    // the first table comes before any province, so the answers are those of the installation
+    office: {area: 'personnel', unitId: null},
+    from: {label: 'personnel.unit.import.title', href: `${unitsAddress}/import`},
+    form: unitsForm,
+    atOnce: true,
+    take: async (work, _, table) => ({
+      location: unitsAddress,
+      said: {key: 'personnel.unit.said.imported', values: await seedTable(work, table)},
+    }),
+  }
+}
+
+/** The same for the command line. Nothing is added while a question is open. */
+export async function importUnits(
+  parts: Parts,
+  caller: Caller,
+  file: {bytes: Uint8Array; answers: Answers},
+  t: Translate,
+) {
+  const {office} = await unitsIntake(parts, caller)
+  const table = await tableIn(parts, file.bytes, unitsForm, {...(await answersOf(parts.db, office)), ...file.answers})
+  const answered = answeredBy(file.answers, table.reading)
+  const questions = toldQuestions(table.reading, t)
+  const warnings = table.reading.remarks.map(({problem}) => ({problem: t(problem.key, problem.values)}))
+  if (questions.length > 0) return {added: 0, known: 0, questions, warnings}
+  refuseUnread(table)
+  return inWork(parts, caller, async (work) => {
+    await remember(work, office, answered)
+    return {...(await seedTable(work, table)), questions, warnings}
+  })
+}
+
+const seedTable = async (work: Work, table: Table<UnitField>): Promise<Seeded> =>
+  seedUnits(work, unitLines(table, await allUnits(work.db)))
+
 /**
- * Opens the units of a table (see `readUnits`) that do not exist yet, without a first day. Existing units stay as
+ * Opens the units of a table (see `unitLines`) that do not exist yet, without a first day. Existing units stay as
  * they are, so importing the same table again changes nothing.
  * @throws Refusal forbidden; invalid with all problems
  */
@@ -26,23 +75,23 @@ export async function seedUnits(work: Work, lines: readonly UnitLine[]): Promise
   return {added: added.length, known: lines.length - added.length}
 }
 
-const bare = (text: string): string => text.replace(/\s/g, '')
-
 /** Matches each line to an existing unit by name and parent, because a name is unique under its parent. */
 function planUnits(known: readonly Unit[], lines: readonly UnitLine[]) {
   const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${bare(unit.name)}`, unit]))
   // names that other lines refer to are unique in the table
   const named = new Map<string, Unit>()
+  const inRegister = registered(known)
+  const unitCalled = (name: string) => named.get(bare(name)) ?? inRegister(name)[0]
   const added: {line: UnitLine; unit: Unit}[] = []
   for (const line of lines) {
-    const parent = line.parent === null ? null : (named.get(bare(line.parent)) ?? null)
+    const parent = line.parent === null ? null : (unitCalled(line.parent) ?? null)
     const found = byPlace.get(`${parent?.id ?? null} ${bare(line.name)}`)
     const unit = found ?? newUnit(line, parent)
     named.set(bare(line.name), unit)
     if (!found) added.push({line, unit})
   }
   for (const {line, unit} of added)
-    if (line.reportsTo !== null) unit.reportsToId = named.get(bare(line.reportsTo))?.id ?? unit.reportsToId
+    if (line.reportsTo !== null) unit.reportsToId = unitCalled(line.reportsTo)?.id ?? unit.reportsToId
   const units = added.map(({unit}) => unit)
   return {added: units, problems: problemsOf(known, units)}
 }

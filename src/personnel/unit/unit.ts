@@ -114,3 +114,6 @@ const problem = (field: string, key: string, values?: Message['values']): Proble
   field,
   message: values ? {key, values} : {key},
 })
+
+/** The units that come with the program: those of the office it was made for, which serve others as an example. */
+export const shippedUnits = new URL('../../demo/data/units-mukdahan.csv', import.meta.url)

@@ -1,6 +1,6 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
-import {readUnits} from '../../src/personnel/unit/unit-csv.ts'
+import {readUnits} from '../../src/personnel/unit/unit-table.ts'
 import {langs, translator} from '../../src/platform/messages/index.ts'
 import {Refusal} from '../../src/platform/refusal.ts'
 
@@ -81,11 +81,14 @@ test('units that belong or report to themselves in a circle are refused', (t) =>
 })
 
 test('every problem of a table is told at once', (t) => {
-  t.deepEqual(problemsOf(',,,,,palace'), [
-    ['2', 'nameMissing'],
-    ['2', 'ministryMissing'],
-    ['2', 'kind'],
-  ])
-  const error = t.throws(() => readUnits(Buffer.from('name,kind\nก,province\n')))
-  t.is((error as Refusal).problems.length, 4)
+  t.deepEqual(
+    problemsOf(province, ',,จังหวัดก,,มท,palace', 'ข,#N/A,จังหวัดก,,,agency', `${'ค'.repeat(256)},,จังหวัดก,,มท,agency`),
+    [
+      ['3', 'nameMissing'],
+      ['3', 'kind'],
+      ['4', 'cell'],
+      ['4', 'ministryMissing'],
+      ['5', 'tooLong'],
+    ],
+  )
 })
