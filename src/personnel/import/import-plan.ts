@@ -1,7 +1,7 @@
 // Decides what a row of the workbook changes in the register. Reads and writes nothing itself.
 
 import type {CellProblem, Remark} from '../../platform/table/reading.ts'
-import {cleanText} from '../../platform/thai/clean-text.ts'
+import {sameText} from '../../platform/thai/clean-text.ts'
 import {numberKey, plainNumber} from '../../platform/thai/digits.ts'
 import {samePhone} from '../../platform/thai/phone.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
@@ -78,11 +78,8 @@ const refuse = ({row, official}: RowRead, why: 'taken' | 'notYours'): Refused =>
 })
 
 const sameWords = (one: string, other: string) => searchText(one) === searchText(other)
-const sameText = (one: string, other: string) => cleanText(one) === other
 
 const comparisons: Partial<Record<ValueField, (stored: string, written: string) => boolean>> = {
-  firstName: sameText,
-  surname: sameText,
   positionNumber: (one, other) => numberKey(one) === numberKey(other),
   positionTitle: sameWords,
   education: sameWords,
@@ -94,7 +91,7 @@ function isSame(field: ValueField, stored: OfficialValues, official: OfficialRea
   const [one, other] = [stored[field], official[field]]
   if (one === other || typeof one !== 'string' || typeof other !== 'string') return one === other
   if (field === 'positionTitle' && sameWords(one, other + official.positionLevel)) return true
-  return comparisons[field]?.(one, other) ?? false
+  return (comparisons[field] ?? sameText)(one, other)
 }
 
 /** `0011` may be another post than `11`. */

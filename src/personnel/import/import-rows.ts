@@ -1,6 +1,8 @@
 // Reads the rows of an import: one page of the preview, or all refused rows.
+
 import type {Reader} from '../../platform/db/database.ts'
 import type {Keys} from '../../platform/secrets.ts'
+import {plainNumber} from '../../platform/thai/digits.ts'
 import {type RowQuestion, rowsOf} from './import.store.ts'
 import {importOutcomes} from './import.ts'
 import {type ColumnSet, columnSet, openRow, type RowContent, warned} from './import-row.ts'
@@ -60,7 +62,7 @@ function firstView({created, changed, refused}: ImportTable): View {
 function readFilter(row: ImportTable, query: Query): RowFilter {
   const text = (name: string) => (typeof query[name] === 'string' ? query[name] : '')
   const number = (given: string) => (/^\d{1,9}$/.test(given) ? Number(given) : 0)
-  const sought = number(text('q').trim())
+  const sought = number(plainNumber(text('q')))
   return {
     // a row that is looked for by its number may have any outcome
     view: views.find((view) => view === text('view')) ?? (sought > 0 ? 'all' : firstView(row)),
