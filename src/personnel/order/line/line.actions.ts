@@ -132,7 +132,7 @@ export async function rowsOfLines(
 ): Promise<OrderLineTable[]> {
   const action = await actionOfLines(db, order)
   const lines = given.map((line, at) => newRow(order, action, last + at + 1, line))
-  return filledFromPosts(db, await withPosts(db, lines, officials))
+  return filledFromPosts(db, await withPosts(db, lines, officials, {isNew: true}))
 }
 
 const newRow = (order: OrderTable, action: OrderAction, place: number, given: GivenLine): OrderLineTable => ({

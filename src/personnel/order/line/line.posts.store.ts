@@ -7,7 +7,7 @@ import {numberKey} from '../../../platform/thai/digits.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import {holdingsOfPositions} from '../../position/position.store.ts'
-import {positionsNamed} from '../../position/position-link.store.ts'
+import {candidatesFor, postMeant} from '../../position/position-link.store.ts'
 import {numberWritings} from '../../position/position-link.ts'
 import {officialsByIds} from '../order.store.ts'
 import {emptiesPost, kindsOfAction} from '../order.ts'
@@ -17,12 +17,13 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
  * Adds to each line the post it names. Looked up again each time, because the post may have been created since. Unless
  * one post of the department has the number and the title, only the number is kept. Somebody who is seconded keeps his
  * own post. `final`: the lines are no longer filled in from their posts, so one without a title leaves him his own.
+ * `isNew`: a move that names nothing but a number may mean the only post that has it, whose unit the draft then shows.
  */
 export async function withPosts(
   db: Reader,
   lines: readonly OrderLineTable[],
   rows: ReadonlyMap<string, OfficialRow>,
-  {final = false} = {},
+  {final = false, isNew = false} = {},
 ): Promise<OrderLineTable[]> {
   const named = (line: OrderLineTable) => {
     const row = rows.get(line.officialId)
@@ -38,10 +39,19 @@ export async function withPosts(
   }
   const asked = lines.flatMap((line) => named(line) ?? [])
   if (asked.length === 0) return [...lines]
-  const postNamed = await positionsNamed(db, asked)
+  const candidatesOf = await candidatesFor(db, asked)
   return lines.map((line) => {
     const one = named(line)
-    return one === null ? line : {...line, toPositionId: postNamed(one) ?? line.toPositionId}
+    if (one === null) return line
+    const {own, others} = candidatesOf(one)
+    const isOpen =
+      isNew &&
+      own.length === 0 &&
+      ['relocate', 'transfer'].includes(line.action) &&
+      !line.toUnitId &&
+      !line.toPositionTitle
+    const post = postMeant({own: isOpen ? others : own, others}, one.positionTitle)
+    return {...line, toPositionId: post?.id ?? line.toPositionId}
   })
 }
 

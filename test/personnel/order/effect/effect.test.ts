@@ -247,10 +247,10 @@ const postNumbered = async (parts: Parts, number: string, unitId: string, more: 
   return post.id
 }
 
-test('who is transferred holds the post that the order names, with its title', async (t) => {
+test('who is transferred holds the post that the order names, of its unit and title', async (t) => {
   const {parts, official, other, order, night} = await house(t)
   const postId = await postNumbered(parts, '901', other)
-  await order(head({kind: 'relocate'}), line(official.id, {toPositionNumber: '901', toUnitId: other}))
+  await order(head({kind: 'relocate'}), line(official.id, {toPositionNumber: '901'}))
   await night()
   t.like(await rowOf(parts, official.id), {
     positionId: postId,
@@ -294,7 +294,7 @@ test('a post is filled by one alone: its holder leaves it first, by the same ord
   await postNumbered(parts, '904', other, {frozen: 1})
   const second = await officialIn(parts, 2, unitId)
   const third = await officialIn(parts, 3, unitId)
-  const to = (number: string) => ({toPositionNumber: number, toUnitId: other})
+  const to = (number: string) => ({toPositionNumber: number})
   await order(head({kind: 'relocate'}), line(official.id, to('903')))
   await night()
   const day = {kind: 'relocate' as const, effectiveOn: '2027-02-01'}
