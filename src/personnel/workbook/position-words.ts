@@ -1,4 +1,5 @@
 // Kinds of staff, types and levels of posts, and statuses as the words of a table.
+import {keptFor} from '../../platform/kept.ts'
 import type {Unknown, Words} from '../../platform/table/form.ts'
 import {wordKey} from '../../platform/table/texts.ts'
 import {unbroken} from '../../platform/table/values.ts'
@@ -62,11 +63,14 @@ const levelAtEnd = new RegExp(
   `^(.{4,}?)(?<!ห้อง|ศูนย์|ฝ่าย|หน่วย|ผู้)(?: ?\\(?(?:ระดับ ?)?(${written})|(?: \\(?|\\()((?:[ปช][กงพช]|อว)\\.?|[KO]\\d|(?:ประเภท)?(?:อำนวยการ|บริหาร) ?(?:ระดับ)?(?:ต้น|สูง)))\\)?$`,
 )
 
+const keptTitles = keptFor<RegExp, {title: string; level: string} | null>(500)
+
 /** `เจ้าพนักงานธุรการชำนาญงาน` as orders write it, taken apart; null where no level ends the title. */
-export function titleAndLevel(text: string): {title: string; level: string} | null {
-  const [, title, word, short] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
-  return title ? {title, level: word ?? short ?? ''} : null
-}
+export const titleAndLevel = (text: string) =>
+  keptTitles(levelAtEnd, text, () => {
+    const [, title, word, short] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
+    return title ? {title, level: word ?? short ?? ''} : null
+  })
 
 /** Only civil servants have levels. A kind that is not known yet may turn out to be theirs. */
 export const mayHaveLevel = (kind: string | undefined): boolean =>

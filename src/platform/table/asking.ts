@@ -25,6 +25,7 @@ export function asking(answers: Answers) {
   const questions = new Map<string, Question>()
   const remarks = new Map<string, Remark>()
   let words = 0
+  let times = 0
   const remark = (problem: Message, where: Omit<Remark, 'problem'> = {}) => {
     const key = JSON.stringify(problem)
     if (!remarks.has(key)) remarks.set(key, {...where, problem})
@@ -32,9 +33,12 @@ export function asking(answers: Answers) {
   return {
     answers,
     remark,
+    /** How often anything was asked so far. */
+    times: () => times,
 
     /** The answer, or else what the table itself `settled`; null while the question is open. */
     ask(asked: Asked, rows = 1, settled: string | null = null): string | null {
+      times += 1
       let question = questions.get(asked.id)
       if (!question) {
         const given = answers[asked.id]

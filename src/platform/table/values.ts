@@ -34,20 +34,25 @@ const mostRemembered = 2000
 export function valueReader(column: Column, days: DayForm | undefined, asking: Asking): ValueReader {
   const {kind} = column
   const read = typeof kind === 'string' ? kindReader(kind, column, days, asking) : wordReader(kind, column, asking)
-  // the same few words stand in thousands of rows
-  const texts = new Map<Cell, string>()
-  return (cell, within) => {
-    if (cell === null) return ''
+  function readCell(cell: NonNullable<Cell>, within: string | null) {
     if (isBadCell(cell)) return badCells[cell.bad](cell.text)
     if (isDateCell(cell)) return days ? dayIn(cell, days) : kind === 'any' ? textOf(cell) : dateAsText(textOf(cell))
-    let text = texts.size < mostRemembered ? texts.get(cell) : undefined
-    if (text === undefined) {
-      text = cleanCell(kind === 'term' ? unbroken(textOf(cell)) : cell)
-      if (errorText.test(text)) return badCells.error(text)
-      if (isDitto(text)) return wrong('cell.ditto', 'cell.retype')
-      if (texts.size < mostRemembered) texts.set(cell, text)
-    }
+    const text = cleanCell(kind === 'term' ? unbroken(textOf(cell)) : cell)
+    if (errorText.test(text)) return badCells.error(text)
+    if (isDitto(text)) return wrong('cell.ditto', 'cell.retype')
     return isNothing(text) ? '' : read(text, cell, within)
+  }
+  // the same few words stand in thousands of rows; those that were asked about count their rows each time
+  const known = new Map<Cell, {value: string; within: string | null}>()
+  return (cell, within) => {
+    if (cell === null) return ''
+    if (known.size >= mostRemembered) return readCell(cell, within)
+    const before = known.get(cell)
+    if (before?.within === within) return before.value
+    const asked = asking.times()
+    const value = readCell(cell, within)
+    if (typeof value === 'string' && asked === asking.times()) known.set(cell, {value, within})
+    return value
   }
 }
 

@@ -4,7 +4,9 @@ import {cleanText} from './clean-text.ts'
 
 /** Turns Thai digits into 0-9 and leaves everything else. */
 export const arabicDigits = (text: string): string =>
-  text.replace(/[๐-๙]/g, (digit) => String.fromCharCode(digit.charCodeAt(0) - 0x0e50 + 0x30))
+  /[๐-๙]/.test(text)
+    ? text.replace(/[๐-๙]/g, (digit) => String.fromCharCode(digit.charCodeAt(0) - 0x0e50 + 0x30))
+    : text
 
 /** Turns 0-9 into Thai digits and leaves everything else. */
 export const thaiDigits = (text: string): string =>
