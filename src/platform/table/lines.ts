@@ -72,6 +72,12 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
 
 type Sparse = {texts: string[]; words: string[]; hasKey: boolean; isWhole: boolean}
 
+/** Where a name alone makes a record, the post beneath a signer's name would pass for one. */
+function isOfSignature({texts, words: [first = ''], isWhole}: Sparse, noted: string): boolean {
+  const isUnderName = /^\( ?(?:นาย|นาง|\.)/.test(noted)
+  return isWhole ? isUnderName && texts.length === 1 && !splitTitle(first) : isUnderName || signer.test(first)
+}
+
 function kindOfSparse(row: Row, sparse: Sparse, layout: Layout, noted: string | null): LineKind {
   const {texts, words, hasKey, isWhole} = sparse
   const [first = ''] = words
@@ -81,7 +87,7 @@ function kindOfSparse(row: Row, sparse: Sparse, layout: Layout, noted: string | 
   if (words.length > 1 && words.every((text) => note.test(text))) return 'note'
   if (texts.length > 3 || row.cells.some(isBadCell)) return hasKey ? 'record' : nobody
   if (note.test(first) && !(isWhole && texts.length > 1 && layout.needed.length > 1)) return 'note'
-  if (noted !== null && !isWhole && (signer.test(first) || /^\( ?(?:นาย|นาง|\.)/.test(noted))) return 'note'
+  if (noted !== null && isOfSignature(sparse, noted)) return 'note'
   const isLine = words.length === 1 || (words.length === 2 && !isWhole && !isDescribed)
   if (isLine && layout.standsApart(row, words.join(' '))) return 'between'
   const isNoName = holds(layout.numbers, /[\p{L}\p{M}]{6}/u) || (layout.needsLines && !isWhole && !splitTitle(first))
