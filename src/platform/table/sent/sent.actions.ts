@@ -69,7 +69,9 @@ export async function receiveTable(ctx: Ctx, parts: Parts, kind: string, about: 
 }
 
 function needsLook({reading, rows}: Table, atOnce: boolean): boolean {
-  const isAsked = openQuestions(reading).length > 0
+  const open = openQuestions(reading)
+  // a value for the whole table does not help one that lacks other columns too
+  const isAsked = open.some(({id}) => !id.startsWith('whole:') || open.length >= reading.problems.length)
   if (rows.length === 0)
     return isAsked || reading.remarks.some(({problem}) => /unreadColumn|answered/.test(problem.key))
   return atOnce && (isAsked || !reading.remarks.every(isOfExtraColumn))
