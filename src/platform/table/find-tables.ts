@@ -66,8 +66,9 @@ const bestOf = (heads: readonly Head[]): Head =>
 
 const holdsValues = ({cells}: Row): boolean => cells.some((cell) => isDateCell(cell) || hasLongNumber(cell))
 
+/** Scores from 1 to 5 may be headings, but do not make a row one of headings. */
 const knownIn = ({cells}: Row, reader: HeadingReader): number =>
-  cells.filter((cell) => typeof cell === 'string' && reader.knows(cell)).length
+  cells.filter((cell) => typeof cell === 'string' && reader.knows(cell) && /\p{L}/u.test(cell)).length
 
 /** The best headings that begin in this row. A row whose cells are merged with those above belongs to them. */
 function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader): Head {
