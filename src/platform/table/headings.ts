@@ -33,6 +33,7 @@ export const ofAnother = /เดิม|เก่า|ใหม่|คู่สม
 const former = /เดิม|เก่า|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ/
 /** Beneath a heading these say only how its values are written. */
 const measure = /^(?:ว|วัน|วันที่|วดป|วันเดือนปี|บาท|ร้อยละ|พศ|13หลัก)$/
+const notBaht = /(?:พัน|หมื่น|แสน|ล้าน)บาท|ร้อยละ|%|million|thousand/i
 const restOfDay = /^(?:ด|ป|(?:เดือน|ปี|พศ|คศ|month|year).{0,8})$/
 const longest = 200
 
@@ -57,13 +58,12 @@ export function headingReader({name, columns}: TableForm, answers: Answers) {
   function meaningsOf(texts: readonly string[], id: string): Meaning[] {
     const answered = columns.find(({field, heading}) => answers[id] === field || answers[id] === heading)
     if (answered) return [{column: answered, rank: answeredRank}]
-    return [...new Set(keysOf(texts))]
-      .filter(Boolean)
-      .flatMap((key, worse) =>
-        [...(byKey.get(key) ?? []), ...patterns.filter((each) => (each.name as RegExp).test(key))]
-          .map(({column, rank}) => ({column, rank: rank + worse}))
-          .sort((one, other) => one.rank - other.rank),
-      )
+    return [...new Set(keysOf(texts))].filter(Boolean).flatMap((key, worse) =>
+      [...(byKey.get(key) ?? []), ...patterns.filter((each) => (each.name as RegExp).test(key))]
+        .filter(({column}) => column.kind !== 'money' || !notBaht.test(texts.join()))
+        .map(({column, rank}) => ({column, rank: rank + worse}))
+        .sort((one, other) => one.rank - other.rank),
+    )
   }
 
   return {
