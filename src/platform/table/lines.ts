@@ -18,6 +18,8 @@ export type Layout = {
   /** Columns that describe a record, and in which no line between would begin. */
   details: readonly number[]
   people: boolean
+  /** For a form of one column: how many cells its rows usually have. */
+  listWidth: number | null
   /** Only the title or lines between tell a needed value, so that none of these lines may be missed. */
   needsLines: boolean
   /** Whether a text alone in its row is plainly no record: it is merged across the table, or names an office. */
@@ -25,6 +27,10 @@ export type Layout = {
 }
 
 export const filledCells = ({cells}: Row): Cell[] => cells.filter((cell) => !isEmpty(cell))
+
+/** How many cells the fuller ones of these rows have. */
+export const usualWidth = (rows: readonly Row[]): number =>
+  rows.map((row) => filledCells(row).length).sort((one, other) => other - one)[Math.floor(rows.length / 4)] ?? 0
 
 export const lineOf = (row: Row): string => filledCells(row).map(cleanCell).join(' ')
 
@@ -55,6 +61,7 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
   const {cells} = row
   if (layout.people && layout.keys.some((at) => hasLongNumber(cells[at]))) return 'record'
   const texts = filledCells(row).map(cleanCell)
+  if (layout.listWidth !== null) return kindInList(row, texts, layout, noted)
   if (texts.every(isNothing)) return 'blank'
   if (isNumbering(row, layout.head)) return 'numbering'
   const filled = layout.needed.filter((at) => !isEmpty(whole[at])).length
@@ -68,6 +75,21 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
   if (isWhole && texts.length > 2 && keys.length > 0) return 'record'
   if (keys.length === 0 && !layout.people && filled > layout.needed.length / 2) return 'record'
   return kindOfSparse(row, {texts, words, hasKey: keys.length > 0, isWhole}, layout, noted)
+}
+
+/** Any text may be an item of a list, so it takes a row shorter than the others to make a note of one. */
+function kindInList(row: Row, texts: readonly string[], layout: Layout, noted: string | null): LineKind {
+  if (texts.length === 0) return 'blank'
+  if (texts.join() !== '1,2' && isNumbering(row, layout.head)) return 'numbering'
+  const share = texts.length / (layout.listWidth || 1)
+  const [first = '', ...others] = texts.filter((text) => !isAmount(text))
+  const isBare = /^[ :]*$|^[ :(]+[\d๐-๙]/.test(first.replace(total, ''))
+  if (others.length === 0 && (total.test(first) ? isBare || share < 1 : /^รวม/.test(first) && share <= 0.5))
+    return 'total'
+  if (texts.length === 1 && layout.standsApart(row, first)) return 'between'
+  if (layout.keys.every((at) => isEmpty(row.cells[at]))) return 'note'
+  const isNote = note.test(first) ? !/^(?:#|\( ?[\d๐-๙])/.test(first) : note.test(noted ?? '') && signer.test(first)
+  return isNote && share <= 0.5 ? 'note' : 'record'
 }
 
 type Sparse = {texts: string[]; words: string[]; hasKey: boolean; isWhole: boolean}

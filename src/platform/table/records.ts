@@ -2,7 +2,7 @@
 import type {Cell, Merge, Row} from '../sheets/cell.ts'
 import {type Found, isSameRow} from './find-tables.ts'
 import {type Column, type TableForm, wordsOf} from './form.ts'
-import {kindOfLine, type Layout, type LineKind, lineOf} from './lines.ts'
+import {kindOfLine, type Layout, type LineKind, lineOf, usualWidth} from './lines.ts'
 import type {Matched} from './match-columns.ts'
 
 /** Words from the lines above, by field. */
@@ -47,7 +47,11 @@ export function recordsOf(found: Found, matched: readonly Matched[], form: Table
 const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
   cells.some(isDitto) ? cells.map((cell, at) => (isDitto(cell) ? (above[at] ?? cell) : cell)) : cells
 
-function layoutOf({head, sheet, titles}: Found, matched: readonly Matched[], {columns, people}: TableForm): Layout {
+function layoutOf(
+  {head, sheet, titles, rows}: Found,
+  matched: readonly Matched[],
+  {columns, people}: TableForm,
+): Layout {
   const placesOf = (wanted: (column: Column) => unknown) =>
     matched.flatMap(({column, places}) => (column && wanted(column) ? places : []))
   const across = new Set(sheet.merges?.filter(({left, right}) => right - left > 1).map(({top}) => top))
@@ -59,6 +63,7 @@ function layoutOf({head, sheet, titles}: Found, matched: readonly Matched[], {co
     numbers: placesOf(({kind, key}) => key && (kind === 'nationalId' || kind === 'code')),
     details: placesOf(({key, between}) => !key && !between).filter((at) => at > (matched[1]?.at ?? 0)),
     people: people ?? false,
+    listWidth: columns.length === 1 ? usualWidth(rows.slice(0, 200)) : null,
     needsLines: columns.some((each) => each.between && each.needed && !matched.some(({column}) => column === each)),
     standsApart: ({row}, text) =>
       across.has(row) || titles.includes(text) || (isWide && columns.some((each) => inLine(each, text).length > 0)),
