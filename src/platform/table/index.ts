@@ -19,7 +19,7 @@ export const tables: Slice = {
     },
   },
   abilities({actor, allow, has}) {
-    if (has(...roles)) allow('read', 'SentTable', {accountId: actor.accountId})
+    if (has(...roles) || actor.officialId !== null) allow('read', 'SentTable', {accountId: actor.accountId})
   },
   records: {...sentTables.record, ...tableAnswers.record},
 }

@@ -1,4 +1,5 @@
 // Takes a table from a form, and takes it again when its questions were answered.
+import {can} from '../../access/ability.ts'
 import {fileContent, removeFile, storeFile, tidyName} from '../../files/index.ts'
 import type {Ctx} from '../../http/context.ts'
 import {callerOf, type Done} from '../../http/form-route.ts'
@@ -96,10 +97,11 @@ export async function answerTable(
   const waits = table && (table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
   return leading(parts, caller, async (work) => {
     const row = await sentTables.held(work, sent.id, 'read', sent.version)
-    await remember(work, row, answered)
+    const forOffice = can(work.ability, 'keep', 'TableAnswer', row)
+    if (forOffice) await remember(work, row, answered)
     // a preview that exists must not go on showing what an earlier reading gave
     const taken = waits && row.location === null ? null : await take(work, intake, sent, table)
-    const own = {...sent.answers, ...byId(answered.filter(({lasting}) => !lasting))}
+    const own = {...sent.answers, ...byId(answered.filter(({lasting}) => !(lasting && forOffice)))}
     const contentSealed = sealContent(parts.keys, {...sent, answers: own, reading: table?.reading ?? sent.reading})
     await sentTables.change(work, row, {contentSealed, draft: null, location: taken?.location ?? null}, 'answered')
     if (taken && 'atOnce' in intake) await removeFile(work, row.id)

@@ -55,6 +55,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?:
   const t = wordsFor(ctx)
   const {questions, remarks, problems} = sent.reading
   const may = open && can(ctx.state.caller.ability, 'read', 'SentTable', sent)
+  const forOffice = can(ctx.state.caller.ability, 'keep', 'TableAnswer', sent)
   const answers = Object.fromEntries(questions.map((each) => [fieldName(each), each.answer]))
   const draft = may && sent.draft !== null ? JSON.parse(sent.draft) : {}
   const fields = questions.map((each) => fieldOf(each, t))
@@ -65,7 +66,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?:
     const field = list[at]!
     const waits = [
       samples ? t('table.samples', {values: samples.join(' · ')}) : t('table.waiting', {count: rows}),
-      lasting && t('table.lasting'),
+      lasting && forOffice && t('table.lasting'),
     ]
     const help = answer === null ? {help: waits.filter(Boolean).join(' · '), describedBy: `${field.id}-help`} : {}
     const means = field.options.find((option) => option.value === answer)?.label ?? null
