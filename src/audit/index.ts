@@ -73,6 +73,9 @@ export const audit: Slice = {
     [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportPaper,
   },
   records,
+  tables: {
+    universe: later(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
+  },
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   panels: later(async () => (await import('./finding/follow-up/follow-up.page.ts')).followUpPanels),
   offers: {Finding: offeredFindings},

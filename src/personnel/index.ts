@@ -49,6 +49,7 @@ export {readUnits, shippedUnits} from './unit/unit-csv.ts'
 export {directoryFor, directoryOn} from './unit/unit-directory.ts'
 export {isGroup} from './unit/unit-kind.ts'
 export {type Successor, successorOf} from './unit/unit-successor.store.ts'
+export {unitsFor, unitWords} from './workbook/unit-words.ts'
 
 export const exportOfficials = later(async () => (await import('./official/list/list.export.ts')).exportOfficials)
 export const adoptNewKeys = later(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)

@@ -7,6 +7,7 @@ import {rawWorkbook} from '../platform/sheets/raw-workbook.ts'
 import {auditOffice, type Staff} from '../support/audit-office.ts'
 import {problemsOf, read, send} from '../support/audit-plans.ts'
 import {manyThings, thing} from '../support/auditables.ts'
+import {sendAsProgram} from '../support/table-answers.ts'
 
 const list = '/audit/universe'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -108,8 +109,10 @@ test('an import that is discarded leaves nothing behind', async (t) => {
 test('a file that is none, is empty or lacks a column is refused at the file', async (t) => {
   const {auditor} = await auditOffice(t)
   const lacking = writeWorkbook({sheet: 'x', headings: ['หน่วยรับตรวจ', 'งบประมาณ'], rows: [['ก', 1]]})
+  const refused = await sendAsProgram(auditor, `${list}/import`, {year: '2571'}, await lacking)
+  t.is(refused.status, 422)
+  t.regex(await refused.text(), /ประเภท, ชื่อโครงการ\/กิจกรรม/)
   const told: [Uint8Array, RegExp][] = [
-    [await lacking, /ประเภท, ชื่อโครงการ\/กิจกรรม/],
     [await fileOf([]), /ไม่มี/],
     [Buffer.from('%PDF-1.7 แผน'), /./],
     [Buffer.from([0x50, 0x4b, 3, 4, 1, 2, 3]), /./],

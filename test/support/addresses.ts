@@ -33,7 +33,17 @@ export type May = 'public' | 'everybody' | Who[]
 export const who = (may: May, asks: Who): boolean => may === 'everybody' || (Array.isArray(may) && may.includes(asks))
 
 const administers: May = ['admin']
-const bringsTables: May = ['admin', 'hr-head', 'hr-officer', 'agency-clerk']
+const bringsTables: May = [
+  'admin',
+  'chief-auditor',
+  'auditor',
+  'auditor-2',
+  'head-of-office',
+  'unit-head',
+  'hr-head',
+  'hr-officer',
+  'agency-clerk',
+]
 const seesAuditors: May = ['governor', 'chief-auditor', 'auditor', 'auditor-2']
 const audits: May = ['chief-auditor', 'auditor', 'auditor-2']
 const headsAudit: May = ['chief-auditor']

@@ -1,21 +1,27 @@
-import {newId} from '../../platform/ids.ts'
+import {directoryFor, unitsFor, unitWords} from '../../personnel/index.ts'
 import {conflict, invalidField, notFound} from '../../platform/refusal.ts'
-import type {Sheet} from '../../platform/sheets/cell.ts'
-import type {Work} from '../../platform/work.ts'
-import {agencies} from '../agencies.ts'
+import type {Parts} from '../../platform/slice.ts'
+import type {Table} from '../../platform/table/read-table.ts'
+import {dropTable} from '../../platform/table/sent/sent.actions.ts'
+import type {Intake, Taken} from '../../platform/table/sent/sent.intake.ts'
+import type {About} from '../../platform/table/sent/sent.ts'
+import type {Caller, Work} from '../../platform/work.ts'
+import {agenciesById} from '../agencies.ts'
 import {countYear} from '../audit-year.store.ts'
+import {ownAuditUnit} from '../own-unit.ts'
 import type {UniverseImportTable} from '../tables.ts'
 import {columnsOf, newRow, openYear} from './auditable.actions.ts'
 import {auditables, auditablesOfYear} from './auditable.store.ts'
-import {sameness} from './auditable.ts'
+import {sameness, universeAddress} from './auditable.ts'
+import {mostRows} from './universe-columns.ts'
 import {
   deleteUniverseImport,
   insertUniverseImport,
   lockedUniverseImport,
-  markApplied,
+  updateUniverseImport,
   visibleUniverseImport,
 } from './universe-import.store.ts'
-import {readUniverse, type UniverseRow, type Words} from './universe-reading.ts'
+import {readUniverse, type UniverseRow, universeForm} from './universe-reading.ts'
 
 /** An imported file is temporary, so its history is kept with the audit unit. */
 const told = (verb: string, {unitId}: UniverseImportTable) => ({
@@ -34,44 +40,48 @@ export const countRows = (rows: readonly UniverseRow[]) => ({
   refused: rows.filter(({outcome}) => outcome === 'refused').length,
 })
 
-/**
- * A province has a few thousand items to audit in a year. A file with more rows is something else, and too large to be
- * stored in one row.
- */
-const mostRows = 20_000
+/** A preview is stored in one row. */
 const mostBytes = 12 * 1024 * 1024
 
-type Sent = {year: number; fileName: string; sheet: Sheet; words: Words}
+/** @throws Refusal forbidden */
+export async function universeIntake({db}: Parts, {ability}: Caller, {year}: About): Promise<Intake> {
+  const {id: unitId} = await ownAuditUnit(db, ability, 'draft', 'Auditable')
+  const units = unitsFor((await directoryFor(db, ability)).values(), () => true)
+  return {
+    office: {area: 'audit', unitId},
+    from: {label: 'audit.import.title', href: `${universeAddress}/import?year=${year}`},
+    form: universeForm(unitWords(units).unit),
+    async take(work, taken, table) {
+      await keepImport(work, {...taken, unitId, year: Number(year)}, table)
+      return {location: `${universeAddress}/imports/${taken.id}`}
+    },
+  }
+}
 
-/**
- * Stores the content of a workbook so that it can be checked before it is applied.
- * @throws Refusal invalid at `file`
- */
-export async function readImport(work: Work, unitId: string, {year, fileName, sheet, words}: Sent): Promise<string> {
+type Sent = Taken & {unitId: string; year: number}
+
+/** Stores what a table gives, to be checked before it is applied. @throws Refusal conflict; invalid at `file` */
+async function keepImport(work: Work, {id, name, again, unitId, year}: Sent, table: Table): Promise<void> {
+  const before = again ? await importFor(work, id) : null
   await openYear(work, unitId, year)
-  if (sheet.rows.length > mostRows + 1) throw tooMuch()
   const known = new Set((await auditablesOfYear(work.db, unitId, year)).map(sameness))
-  const rows = readUniverse(sheet, {
-    agencies: await agencies(work.db, work.ability),
-    words,
-    isKnown: (input) => known.has(sameness(input)),
-  })
+  const rows = readUniverse(table, await agenciesById(work.db, work.ability), known)
   const content = JSON.stringify(rows)
   if (Buffer.byteLength(content) > mostBytes) throw tooMuch()
   const row: UniverseImportTable = {
-    id: newId(),
+    id,
     unitId,
     fiscalYear: year,
-    fileName: fileName.slice(0, 200),
+    fileName: name.slice(0, 200),
     content,
     state: 'read',
     recordedAt: work.now,
     recordedByName: work.actor.name,
     version: 1,
   }
-  await insertUniverseImport(work.db, row)
+  if (before) await updateUniverseImport(work.db, before, {content})
+  else await insertUniverseImport(work.db, row)
   work.record({...told('read', row), after: {file: row.fileName, fiscalYear: year, rows: rows.length}})
-  return row.id
 }
 
 const tooMuch = () => invalidField('file', 'audit.import.tooMuch', {most: mostRows.toLocaleString('en')})
@@ -85,10 +95,15 @@ async function importFor(work: Work, id: string): Promise<UniverseImportTable> {
 }
 
 /** Adds the new items to the year, all or none. Items that the year has by now stay as they are. */
-export async function applyImport(work: Work, id: string): Promise<{year: number; count: number}> {
+export async function applyImport(
+  work: Work,
+  id: string,
+  version: number | null,
+): Promise<{year: number; count: number}> {
   const row = await importFor(work, id)
+  if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')
   const basis = await openYear(work, row.unitId, row.fiscalYear)
-  const open = new Map((await agencies(work.db, work.ability)).map((agency) => [agency.id, agency]))
+  const open = await agenciesById(work.db, work.ability)
   const known = new Set((await auditablesOfYear(work.db, row.unitId, row.fiscalYear)).map(sameness))
   const fresh = rowsOf(row).flatMap((each) => {
     if (each.outcome !== 'new' || known.has(sameness(each.input))) return []
@@ -98,7 +113,7 @@ export async function applyImport(work: Work, id: string): Promise<{year: number
   })
   await auditables.insertAll(work, fresh)
   await countYear(work.db, row.unitId, row.fiscalYear)
-  await markApplied(work.db, row)
+  await updateUniverseImport(work.db, row, {state: 'applied'})
   work.record({...told('applied', row), after: {fiscalYear: row.fiscalYear, created: fresh.length}})
   return {year: row.fiscalYear, count: fresh.length}
 }
@@ -106,6 +121,7 @@ export async function applyImport(work: Work, id: string): Promise<{year: number
 export async function discardImport(work: Work, id: string): Promise<number> {
   const row = await importFor(work, id)
   work.require('draft', 'Auditable', row)
+  await dropTable(work, id)
   await deleteUniverseImport(work.db, id)
   work.record({...told('discarded', row), before: {file: row.fileName}})
   return row.fiscalYear

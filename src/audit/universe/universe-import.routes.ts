@@ -5,21 +5,21 @@ import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../pla
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {idPattern} from '../../platform/ids.ts'
-import {translator} from '../../platform/messages/index.ts'
-import {forbidden, invalidField, notFound, Refusal} from '../../platform/refusal.ts'
-import type {Sheet} from '../../platform/sheets/cell.ts'
-import {readSheet} from '../../platform/sheets/read-sheet.ts'
+import {forbidden, notFound} from '../../platform/refusal.ts'
 import {writeWorkbook} from '../../platform/sheets/write-workbook.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {saidAt, versionSeen} from '../../platform/table/previewed.ts'
+import {receiveTable} from '../../platform/table/sent/sent.actions.ts'
+import {readingPanel, tableField} from '../../platform/table/sent/sent.page.ts'
+import {sentOf} from '../../platform/table/sent/sent.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {inWork} from '../../platform/work.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import type {UniverseImportTable} from '../tables.ts'
 import {readUniverseFilter, universeAddress, yearForm} from './auditable.ts'
-import {universeColumns} from './universe-columns.ts'
-import {applyImport, countRows, discardImport, readImport, rowsOf} from './universe-import.actions.ts'
+import {mostRows, universeColumns} from './universe-columns.ts'
+import {applyImport, countRows, discardImport, rowsOf} from './universe-import.actions.ts'
 import {visibleUniverseImport} from './universe-import.store.ts'
-import {isUniverseHeading, wordsOf} from './universe-reading.ts'
 
 const address = `${universeAddress}/import`
 const one = `${universeAddress}/imports/:import`
@@ -57,7 +57,7 @@ async function showUpload(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
       back,
       hidden: [{name: 'year', value: String(year)}],
     },
-    [{name: 'file', kind: 'file', label: 'audit.import.file', help: 'audit.import.fileHelp', accept: '.xlsx,.csv'}],
+    [tableField('audit.import.file', mostRows)],
     given,
     t,
   )
@@ -65,35 +65,8 @@ async function showUpload(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
 }
 
 async function submitUpload(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Auditable')
-  const upload = ctx.state.uploads.find(({field}) => field === 'file')
-  const {year} = readForm(yearForm, ctx.state.body)
-  if (!upload) throw invalidField('file', 'form.required')
-  const sheet = await sheetOf(upload.bytes)
-  const named = {...sheet, rows: sheet.rows.slice(headRow(sheet.rows))}
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    const sent = {year, fileName: upload.name, sheet: named, words: wordsOf([translator('th'), translator('en')])}
-    return `${universeAddress}/imports/${await readImport(work, unit.id, sent)}`
-  })
-  return {location, created: true}
-}
-
-/** Reports an unreadable file as a problem with the field it was chosen in. @throws Refusal invalid at `file` */
-async function sheetOf(bytes: Uint8Array): Promise<Sheet> {
-  try {
-    return await readSheet(bytes, {headings: universeColumns.map(({heading}) => heading)})
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    throw invalidField('file', error.told.key, error.told.values)
-  }
-}
-
-/** Finds the row of headings, because there may be titles above it. */
-function headRow(rows: readonly {cells: readonly unknown[]}[]): number {
-  const found = rows.findIndex(
-    ({cells}) => cells.filter((cell) => typeof cell === 'string' && isUniverseHeading(cell)).length >= 2,
-  )
-  return Math.max(0, found)
+  await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Auditable')
+  return receiveTable(ctx, parts, 'universe', {year: String(readForm(yearForm, ctx.state.body).year)})
 }
 
 async function sendExample(ctx: Ctx): Promise<void> {
@@ -136,11 +109,13 @@ async function showPreview(ctx: Ctx, parts: Parts): Promise<void> {
       ...counts,
       year: row.fiscalYear,
     }),
+    reading: readingPanel(ctx, await sentOf(parts, row.id), open),
     apply:
       open && counts.new > 0
         ? confirmButton(
             {
               action: `${here}/application`,
+              version: row.version,
               label: t('audit.import.apply', {count: counts.new}),
               what: t('audit.import.applyWhat', {count: counts.new, year: row.fiscalYear}),
             },
@@ -159,17 +134,15 @@ async function showPreview(ctx: Ctx, parts: Parts): Promise<void> {
         )
       : null,
     items: [...rows]
-      .sort((a, b) => order[a.outcome] - order[b.outcome] || a.row - b.row)
+      .sort((a, b) => order[a.outcome] - order[b.outcome])
       .slice(0, shownRows)
       .map((each) => ({
         row: each.row,
+        sheet: each.sheet ?? null,
         name: each.name,
         agency: each.agency,
         badge: {tone: tones[each.outcome], label: t(`audit.import.outcome.${each.outcome}`)},
-        problems:
-          each.outcome === 'refused'
-            ? each.problems.map(({column, message}) => `${column}: ${t(message.key, message.values)}`)
-            : [],
+        problems: each.outcome === 'refused' ? each.problems.map((problem) => saidAt(problem, t)) : [],
       })),
     more: rows.length > shownRows ? t('audit.import.more', {count: rows.length - shownRows}) : null,
     next: null,
@@ -182,7 +155,7 @@ async function submitApplication(ctx: Ctx, parts: Parts): Promise<Done> {
   const {id} = await importOf(ctx, parts)
   let count = 0
   const location = await inWork(parts, callerOf(ctx), async (work) => {
-    const done = await applyImport(work, id)
+    const done = await applyImport(work, id, versionSeen(ctx.state.body))
     count = done.count
     return `${universeAddress}?year=${done.year}`
   })

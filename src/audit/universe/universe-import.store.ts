@@ -22,10 +22,14 @@ export const lockedUniverseImport = (db: Writer, id: string): Promise<UniverseIm
 export const insertUniverseImport = (db: Writer, row: UniverseImportTable) =>
   db.insertInto('universeImport').values(row).execute()
 
-export const markApplied = (db: Writer, {id, version}: UniverseImportTable) =>
+export const updateUniverseImport = (
+  db: Writer,
+  {id, version}: UniverseImportTable,
+  changes: Partial<UniverseImportTable>,
+) =>
   db
     .updateTable('universeImport')
-    .set({state: 'applied', version: version + 1})
+    .set({...changes, version: version + 1})
     .where('id', '=', id)
     .execute()
 
