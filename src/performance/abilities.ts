@@ -30,6 +30,8 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   }
   if (has('agency-hr-clerk'))
     allow(['read', 'report'], 'Agreement', {unitId: {$in: units('agency-hr-clerk')}, ...ofOffices})
+  const sending = {unitId: {$in: units(...keepers, ...heads, 'agency-hr-clerk')}}
+  allow(['read', 'keep'], 'TableAnswer', {area: 'performance', ...sending})
   const rulers = ['governor', 'deputy-governor'] as const
   if (has(...rulers)) allow('read', 'Agreement', {unitId: {$in: units(...rulers)}, ...ofOffices})
   if (actor.officialId === null) return

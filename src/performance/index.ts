@@ -32,6 +32,7 @@ export const performance: Slice = {
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundPaper,
   },
   records: {...agreementRecords, ...appraisalRecords},
+  tables: {agreement: later(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
   judged: [judgedAgreement, judgedAppraisal],
   offers: {Agreement: offeredAgreements},
   tiles: later(async () => (await import('./tiles.ts')).tiles),

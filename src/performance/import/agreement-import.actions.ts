@@ -1,54 +1,75 @@
 import {officialsCalled, provinceOfUnit} from '../../personnel/index.ts'
-import {newId} from '../../platform/ids.ts'
-import type {Translate} from '../../platform/messages/index.ts'
-import {conflict, notFound, Refusal} from '../../platform/refusal.ts'
-import type {Sheet} from '../../platform/sheets/cell.ts'
-import type {Work} from '../../platform/work.ts'
+import {type Ability, can} from '../../platform/access/ability.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {idPattern, newId} from '../../platform/ids.ts'
+import {conflict, forbidden, notFound, Refusal} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import type {Table} from '../../platform/table/read-table.ts'
+import {dropTable} from '../../platform/table/sent/sent.actions.ts'
+import type {Intake} from '../../platform/table/sent/sent.intake.ts'
+import type {About} from '../../platform/table/sent/sent.ts'
+import type {Caller, Work} from '../../platform/work.ts'
 import {recordedBy} from '../agreement/agreement.actions.ts'
-import {agreements} from '../agreement/agreement.store.ts'
+import {agreements, visibleAgreement} from '../agreement/agreement.store.ts'
 import {isInForce, periodsOf} from '../agreement/agreement.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
-import {draftFor, keepDraft} from '../indicator/draft.actions.ts'
+import {draftFor, draftOf, keepDraft} from '../indicator/draft.actions.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {isDropped, weightsTotal} from '../indicator/indicator.ts'
 import {recordResult} from '../indicator/result.actions.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import type {AgreementImportTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {importOf, imports} from './agreement-import.store.ts'
-import {contentOf, countRows, type ImportContent, ofIndicators} from './agreement-import.ts'
+import {contentOf, countRows, type ImportContent, importsAddress, ofIndicators} from './agreement-import.ts'
+import {indicatorColumns, mostRows, resultColumns} from './columns.ts'
 import {type ImportedIndicator, isSame, readIndicators} from './indicator-rows.ts'
 import {bare, type ReadRow} from './read-rows.ts'
 import {readResults} from './result-rows.ts'
 
-type Sent = {what: string; fileName: string; sheet: Sheet; languages: readonly Translate[]}
-
-/**
- * Keeps the content of a workbook, so that it can be checked before it takes effect. @throws Refusal invalid at `file`
- */
-export async function keepImport(work: Work, agreementId: string, sent: Sent): Promise<string> {
-  const {what, fileName, sheet, languages} = sent
-  const {agreement, content} =
-    what === ofIndicators
-      ? await indicatorsRead(work, agreementId, sheet, languages)
-      : await resultsRead(work, agreementId, sent)
-  return imports.add(
-    work,
-    {
-      agreementId,
-      what,
-      fileName: fileName.slice(0, 200).trimEnd(),
-      content: JSON.stringify(content),
-      state: 'read',
-    },
-    'read',
-    {unitId: agreement.unitId, after: {rows: content.rows.length}},
-  )
+/** The agreement and the columns of a table that the reader may send now. @throws Refusal not-found, forbidden, conflict */
+export async function importPlace(db: Reader, ability: Ability, {id = '', what = ''}: About) {
+  const agreement = idPattern.test(id) ? await visibleAgreement(db, ability, id) : undefined
+  if (!agreement) throw notFound()
+  if (!can(ability, what === ofIndicators ? 'draft' : 'report', 'Agreement', agreement)) throw forbidden()
+  const place = {agreement, what, office: {area: 'performance', unitId: agreement.unitId}}
+  if (what === ofIndicators) {
+    const draft = await draftOf(db, agreement)
+    if (!draft) throw conflict('agreement.problem.notADraft')
+    return {...place, draft, columns: indicatorColumns(draft.agreement.scale)}
+  }
+  if (!periodsOf(agreement).some((period) => String(period) === what)) throw notFound()
+  if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
+  return {...place, draft: null, columns: resultColumns}
 }
 
-async function indicatorsRead(work: Work, id: string, sheet: Sheet, languages: readonly Translate[]) {
+/** Keeps what a table gives, so that it can be checked before it takes effect. */
+export async function agreementIntake({db}: Parts, {ability}: Caller, about: About): Promise<Intake> {
+  const {agreement, what, office, draft, columns} = await importPlace(db, ability, about)
+  const {id: agreementId, unitId} = agreement
+  const href = importsAddress(agreementId, what)
+  return {
+    office,
+    from: {label: draft ? 'agreementImport.indicators' : 'agreementImport.resultsShort', href},
+    // the second target is another column on another scale
+    form: {name: draft ? `indicators:${draft.agreement.scale}` : 'results', columns, mostRows},
+    async take(work, {id, name, again}, table) {
+      const before = again ? await openImport(work, agreementId, id) : null
+      const read = await (draft
+        ? indicatorsRead(work, agreementId, table)
+        : resultsRead(work, agreementId, what, table))
+      const [fileName, content] = [name.slice(0, 200).trimEnd(), JSON.stringify(read)]
+      const told = {unitId, after: {rows: read.rows.length, file: fileName}}
+      if (before) await imports.change(work, before, {content}, 'read', told)
+      else await imports.add(work, {agreementId, what, fileName, content, state: 'read'}, 'read', told, id)
+      return {location: `${href}/${id}`}
+    },
+  }
+}
+
+async function indicatorsRead(work: Work, id: string, table: Table): Promise<ImportContent> {
   const {agreement, indicators} = await draftFor(work, id)
   const {scale} = agreement
-  const read = readIndicators(sheet, {scale, indicators, languages})
+  const read = readIndicators(table, scale, indicators)
   const owned = await withOwners(work, agreement, read)
   const byName = new Map(indicators.map((each) => [bare(each.name), each]))
   const rows = owned.map((row) =>
@@ -56,8 +77,7 @@ async function indicatorsRead(work: Work, id: string, sheet: Sheet, languages: r
       ? {...row, outcome: 'same' as const}
       : row,
   )
-  const content: ImportContent = {kind: 'indicators', scale, rows}
-  return {agreement, content}
+  return {kind: 'indicators', scale, rows}
 }
 
 /** Finds the owners of all indicators by name, in one query. */
@@ -76,19 +96,15 @@ async function withOwners(
     if (found.length === 1) return {...row, input: {...row.input, ownerOfficialId: found[0]?.id ?? null}}
     const key = `agreement.problem.${found.length === 0 ? 'nobodyCalled' : 'severalCalled'}`
     const problem = {column: 'ผู้รับผิดชอบ', message: {key, values: {name}}}
-    return {row: row.row, name: row.name, outcome: 'refused', input: null, problems: [problem]}
+    return {...row, emptied: [], outcome: 'refused', input: null, problems: [problem]}
   })
 }
 
-async function resultsRead(work: Work, id: string, {what, sheet, languages}: Sent) {
-  const agreement = await agreements.held(work, id, 'report', null)
-  if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
-  const period = periodsOf(agreement).find((each) => String(each) === what)
-  if (period === undefined) throw notFound()
+async function resultsRead(work: Work, id: string, period: string, table: Table): Promise<ImportContent> {
+  await agreements.held(work, id, 'report', null)
   const indicators = (await indicatorsOf(work.db, id)).filter((each) => !isDropped(each))
-  const results = (await resultsOf(work.db, id)).filter((each) => each.period === period)
-  const content: ImportContent = {kind: 'results', rows: readResults(sheet, {indicators, results, languages})}
-  return {agreement, content}
+  const results = (await resultsOf(work.db, id)).filter((each) => String(each.period) === period)
+  return {kind: 'results', rows: readResults(table, {indicators, results})}
 }
 
 async function openImport(work: Work, agreementId: string, id: string): Promise<AgreementImportTable> {
@@ -99,8 +115,14 @@ async function openImport(work: Work, agreementId: string, id: string): Promise<
 }
 
 /** Applies every row that is new or changed, or none if one fails. @returns how many */
-export async function applyImport(work: Work, agreementId: string, id: string): Promise<number> {
+export async function applyImport(
+  work: Work,
+  agreementId: string,
+  id: string,
+  version: number | null,
+): Promise<number> {
   const row = await openImport(work, agreementId, id)
+  if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')
   const content = contentOf(row)
   const agreement =
     content.kind === 'indicators'
@@ -137,7 +159,16 @@ const newIndicator = (
   work: Work,
   agreementId: string,
   fields: Omit<ImportedIndicator, 'owner'> & {number: number},
-): IndicatorTable => ({id: newId(), agreementId, parentId: null, ...fields, ...recordedBy(work)})
+): IndicatorTable => ({
+  id: newId(),
+  agreementId,
+  parentId: null,
+  dataSource: null,
+  evidence: null,
+  ownerOfficialId: null,
+  ...fields,
+  ...recordedBy(work),
+})
 
 async function applyResults(
   work: Work,
@@ -157,5 +188,6 @@ async function applyResults(
 export async function discardImport(work: Work, agreementId: string, id: string): Promise<void> {
   const row = await openImport(work, agreementId, id)
   const {unitId} = await agreements.held(work, agreementId, row.what === ofIndicators ? 'draft' : 'report', null)
+  await dropTable(work, id)
   await imports.remove(work, row, 'discarded', {unitId})
 }

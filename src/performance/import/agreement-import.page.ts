@@ -1,12 +1,14 @@
 import {confirmButton, formPage} from '../../platform/http/form-page.ts'
 import type {Given} from '../../platform/http/form-route.ts'
+import {saidAt} from '../../platform/table/previewed.ts'
+import {tableField} from '../../platform/table/sent/sent.page.ts'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementAddress} from '../agreement/agreement.ts'
 import {crumbsTo} from '../agreement/agreement-form.page.ts'
 import type {PageReader} from '../reader.ts'
 import type {AgreementImportTable} from '../tables.ts'
 import {contentOf, countRows, importsAddress, ofIndicators} from './agreement-import.ts'
-import type {Column} from './columns.ts'
+import {type Column, mostRows} from './columns.ts'
 import type {ReadRow} from './read-rows.ts'
 
 const titleOf = (what: string, t: PageReader['t']): string =>
@@ -29,15 +31,7 @@ export function uploadPage(
       action: address,
       back: agreementAddress(agreement.id),
     },
-    [
-      {
-        name: 'file',
-        kind: 'file',
-        label: 'agreementImport.file',
-        help: 'agreementImport.fileHelp',
-        accept: '.xlsx,.csv',
-      },
-    ],
+    [tableField('agreementImport.file', mostRows)],
     given,
     t,
   )
@@ -54,6 +48,7 @@ export function previewPage(agreement: NamedAgreement, row: AgreementImportTable
   const here = `${importsAddress(agreement.id, row.what)}/${row.id}`
   const open = writes && row.state === 'read'
   const rows = content.rows as ReadRow<unknown>[]
+  const emptying = rows.filter(({emptied}) => emptied?.length).length
   return {
     title: t('agreementImport.preview', {file: row.fileName}),
     crumbs: [
@@ -67,6 +62,8 @@ export function previewPage(agreement: NamedAgreement, row: AgreementImportTable
         ? confirmButton(
             {
               action: `${here}/application`,
+              version: row.version,
+              follows: emptying > 0 ? [t('agreementImport.emptying', {count: emptying})] : [],
               label: t('agreementImport.apply', {count: counts.effective}),
               what: t(counts.refused > 0 ? 'agreementImport.applyRest' : 'agreementImport.applyWhat', {
                 count: counts.effective,
@@ -88,12 +85,14 @@ export function previewPage(agreement: NamedAgreement, row: AgreementImportTable
         )
       : null,
     items: [...rows]
-      .sort((a, b) => order[a.outcome] - order[b.outcome] || a.row - b.row)
+      .sort((a, b) => order[a.outcome] - order[b.outcome])
       .map((each) => ({
         row: each.row,
+        sheet: each.sheet ?? null,
         name: each.name || '–',
         badge: {tone: tones[each.outcome], label: t(`agreementImport.outcome.${each.outcome}`)},
-        problems: each.problems.map(({column, message}) => `${column}: ${t(message.key, message.values)}`),
+        problems: each.problems.map((problem) => saidAt(problem, t)),
+        emptied: each.emptied?.length ? t('agreementImport.emptied', {columns: each.emptied.join(', ')}) : null,
       })),
     next: null,
     total: rows.length,

@@ -4,23 +4,23 @@ import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../pla
 import {show} from '../../platform/http/page.ts'
 import {sendWorkbook} from '../../platform/http/send-workbook.ts'
 import {idPattern} from '../../platform/ids.ts'
-import {translator} from '../../platform/messages/index.ts'
-import {conflict, invalidField, notFound, Refusal} from '../../platform/refusal.ts'
-import type {Sheet} from '../../platform/sheets/cell.ts'
-import {readSheet} from '../../platform/sheets/read-sheet.ts'
+import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {versionSeen} from '../../platform/table/previewed.ts'
+import {receiveTable} from '../../platform/table/sent/sent.actions.ts'
+import {readingPanel} from '../../platform/table/sent/sent.page.ts'
+import {sentOf} from '../../platform/table/sent/sent.ts'
 import {inWork} from '../../platform/work.ts'
-import {agreementAddress, isInForce, periodsOf} from '../agreement/agreement.ts'
-import {agreementOf, agreementTo, drafted} from '../agreement/agreement-of.routes.ts'
+import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {readerOf} from '../reader.ts'
-import {applyImport, discardImport, keepImport} from './agreement-import.actions.ts'
+import {applyImport, discardImport, importPlace} from './agreement-import.actions.ts'
 import {previewPage, uploadPage} from './agreement-import.page.ts'
 import {importOf} from './agreement-import.store.ts'
 import {importsAddress, ofIndicators} from './agreement-import.ts'
-import {type Column, indicatorColumns, resultColumns} from './columns.ts'
 import {indicatorsTemplate, resultsTemplate} from './template.ts'
 
 const all = importsAddress(':id', ':what')
@@ -33,16 +33,12 @@ export function agreementImportRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: all,
     show: async (ctx, given: Given) => {
-      const {agreement, ...of} = await importAt(ctx, parts)
-      show(
-        ctx,
-        parts,
-        'performance/import/upload',
-        uploadPage(agreement, of, given, readerOf(ctx, parts)),
-        given.status,
-      )
+      const {agreement, office, ...of} = await importAt(ctx, parts)
+      const page = uploadPage(agreement, of, given, readerOf(ctx, parts))
+      const keepsWords = can(ctx.state.caller.ability, 'keep', 'TableAnswer', office)
+      show(ctx, parts, 'performance/import/upload', {...page, keepsWords}, given.status)
     },
-    submit: (ctx) => submitFile(ctx, parts),
+    submit: (ctx) => receiveTable(ctx, parts, 'agreement', ctx.params),
   })
   router.get(`${all}/template.xlsx`, (ctx) => sendTemplate(ctx as Ctx, parts))
   router.get(`${all}/:import`, (ctx) => showPreview(ctx as Ctx, parts))
@@ -54,54 +50,15 @@ export function agreementImportRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-type Place = {what: string; columns: readonly Column[]}
-
-/**
- * What kind of workbook the address takes, if the reader may send it. @throws Refusal not-found, forbidden, conflict
- */
-async function importAt(ctx: Ctx, parts: Parts) {
-  const what = String(ctx.params.what)
-  if (what === ofIndicators) {
-    const {agreement} = await drafted(ctx, parts)
-    return {agreement, what, columns: indicatorColumns(agreement.scale) as readonly Column[]}
-  }
-  const agreement = await agreementTo(ctx, parts, 'report')
-  if (!periodsOf(agreement).some((period) => String(period) === what)) throw notFound()
-  if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
-  return {agreement, what, columns: resultColumns as readonly Column[]}
-}
-
-async function submitFile(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {agreement, what, columns} = await importAt(ctx, parts)
-  const upload = ctx.state.uploads.find(({field}) => field === 'file')
-  if (!upload) throw invalidField('file', 'form.required')
-  const sheet = await sheetOf(upload.bytes, {what, columns})
-  const sent = {what, fileName: upload.name, sheet, languages: [translator('th'), translator('en')]}
-  const location = await inWork(
-    parts,
-    callerOf(ctx),
-    async (work) => `${importsAddress(agreement.id, what)}/${await keepImport(work, agreement.id, sent)}`,
-  )
-  return {location, created: true}
-}
-
-/** Problems with the whole file are shown beside the file field. @throws Refusal invalid at `file` */
-async function sheetOf(bytes: Uint8Array, {columns}: Place): Promise<Sheet> {
-  try {
-    return await readSheet(bytes, {headings: columns.map(({heading}) => heading)})
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    throw invalidField('file', error.told.key, error.told.values)
-  }
-}
+const importAt = (ctx: Ctx, {db}: Parts) => importPlace(db, ctx.state.caller.ability, ctx.params)
 
 async function sendTemplate(ctx: Ctx, parts: Parts): Promise<void> {
-  const {agreement, what} = await importAt(ctx, parts)
+  const {agreement, what, draft} = await importAt(ctx, parts)
   const {db} = parts
   const {t} = readerOf(ctx, parts)
-  if (what === ofIndicators) {
-    const {indicators} = (await drafted(ctx, parts)).draft
-    const bytes = await indicatorsTemplate(indicators, await ownersOf(db, indicators), agreement.scale)
+  if (draft) {
+    const {indicators} = draft
+    const bytes = await indicatorsTemplate(indicators, await ownersOf(db, indicators), draft.agreement.scale)
     return sendWorkbook(ctx, t('agreementImport.indicators'), bytes)
   }
   const indicators = (await indicatorsOf(db, agreement.id)).filter((each) => !isDropped(each))
@@ -117,14 +74,17 @@ async function showPreview(ctx: Ctx, parts: Parts): Promise<void> {
   const {ability} = ctx.state.caller
   const writes = can(ability, row.what === ofIndicators ? 'draft' : 'report', 'Agreement', agreement)
   if (!writes) throw notFound()
-  show(ctx, parts, 'performance/import/preview', previewPage(agreement, row, writes, readerOf(ctx, parts)))
+  show(ctx, parts, 'performance/import/preview', {
+    ...previewPage(agreement, row, writes, readerOf(ctx, parts)),
+    reading: readingPanel(ctx, await sentOf(parts, id), row.state === 'read'),
+  })
 }
 
 async function submitApplication(ctx: Ctx, parts: Parts): Promise<Done> {
   const {agreement} = await importAt(ctx, parts)
   let count = 0
   const location = await inWork(parts, callerOf(ctx), async (work) => {
-    count = await applyImport(work, agreement.id, String(ctx.params.import))
+    count = await applyImport(work, agreement.id, String(ctx.params.import), versionSeen(ctx.state.body))
     return agreementAddress(agreement.id)
   })
   return {location, said: {key: 'agreementImport.said.applied', values: {count}}}

@@ -1,56 +1,81 @@
 import {zodProblems} from '../../platform/http/zod-problems.ts'
-import type {Translate} from '../../platform/messages/index.ts'
-import type {Sheet} from '../../platform/sheets/cell.ts'
+import {atColumns} from '../../platform/table/previewed.ts'
+import type {Table} from '../../platform/table/read-table.ts'
+import {rowAt} from '../../platform/table/reading.ts'
+import type {TableRow} from '../../platform/table/rows.ts'
+import {cleanCell} from '../../platform/table/texts.ts'
+import {differs} from '../../platform/with-events.ts'
+import {formatValue} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
-import {directions, indicatorForm, readable, targetNames, targetProblems} from '../indicator/indicator.ts'
-import {levelPoints} from '../indicator/score.ts'
+import {indicatorForm, readable, targetNames, targetProblems, targetsOf} from '../indicator/indicator.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {indicatorColumns} from './columns.ts'
-import {atColumns, bare, type ReadRow, rowsOf} from './read-rows.ts'
+import {bare, emptiedBy, type ReadRow} from './read-rows.ts'
 
-/** An indicator from a row, in the form in which the table keeps it. */
-export type ImportedIndicator = Pick<
-  IndicatorTable,
-  'name' | 'weight' | 'measure' | 'direction' | 'targets' | 'dataSource' | 'evidence'
-> & {owner: string | null; ownerOfficialId: string | null}
+/** An indicator from a row, as the table keeps it, without what the file has no column for. */
+export type ImportedIndicator = Pick<IndicatorTable, 'name' | 'weight' | 'measure' | 'direction' | 'targets'> &
+  Partial<Pick<IndicatorTable, 'dataSource' | 'evidence' | 'ownerOfficialId'>> & {owner: string | null}
 
-type Known = {scale: Scale; indicators: readonly IndicatorTable[]; languages: readonly Translate[]}
+/** 0.4, 0.3 and 0.3 may be shares of the whole that lost their format. Thirds that were rounded come close to 1. */
+function areFractions(rows: readonly TableRow[]): boolean {
+  const total = rows.reduce((sum, {values}) => sum + (Number(values.weight) || 0), 0)
+  return Math.abs(total - 1) < 0.025 && !rows.some(({written}) => /%|ร้อยละ/.test(cleanCell(written.weight)))
+}
 
-/** The words for each direction of an indicator, in every language. */
-const directionOf = (text: string, languages: readonly Translate[]): string =>
-  directions.find((each) => languages.some((t) => bare(t(`agreement.direction.${each}`)) === bare(text))) ?? text
+function directionOf(typed: TableRow['values']) {
+  const given = readable(typed)
+  const [first = 0, ...rest] = targetNames.flatMap((name) => given[name] ?? [])
+  const last = rest.at(-1)
+  return last === undefined ? undefined : last < first ? 'falling' : 'rising'
+}
 
-/** Does not look for owners; that is done later for all rows at once. @throws Refusal invalid at `file` */
-export function readIndicators(sheet: Sheet, {scale, indicators, languages}: Known): ReadRow<ImportedIndicator>[] {
+const problemIf = (holds: boolean, field: string, key: string) => (holds ? [{field, message: {key}}] : [])
+
+/** Does not look for owners; that is done later for all rows at once. */
+export function readIndicators({rows, reading}: Table, scale: Scale, indicators: readonly IndicatorTable[]) {
   const columns = indicatorColumns(scale)
   const byName = new Map(indicators.map((each) => [bare(each.name), each]))
   const seen = new Set<string>()
-  return rowsOf(sheet, columns).map(({row, text, problems}): ReadRow<ImportedIndicator> => {
-    const typed: Record<string, string> = Object.fromEntries(columns.map(({field}) => [field, text(field)]))
-    typed.direction = directionOf(typed.direction ?? '', languages)
-    const parsed = indicatorForm.safeParse({...typed, version: 0})
-    const wrong = [
-      ...(parsed.success ? [] : zodProblems(parsed.error)),
+  const isFraction = areFractions(rows)
+  return rows.map((row): ReadRow<ImportedIndicator> => {
+    const {values, written} = row
+    const key = bare(values.name ?? '')
+    const before = byName.get(key)
+    const stored = Object.fromEntries(
+      (before ? targetsOf(before) : []).map((it, at) => [targetNames[at], formatValue(it)]),
+    )
+    // a dash is a unit of measure for what is only done or not
+    const typed = {...stored, ...values, measure: cleanCell(written.measure), version: '0'}
+    typed.direction ||= directionOf(typed) ?? before?.direction
+    const {data, error} = indicatorForm.safeParse(typed)
+    const problems = atColumns(row, columns, [
+      ...problemIf(isFraction, 'weight', 'agreementImport.fractions'),
+      ...problemIf(!typed.direction, 'direction', 'agreementImport.noDirection'),
+      ...(error ? zodProblems(error) : []),
       ...targetProblems(readable(typed), scale),
-      ...(seen.has(bare(text('name'))) ? [{field: 'name', message: {key: 'agreementImport.twice'}}] : []),
-    ]
-    seen.add(bare(text('name')))
-    const all = [...problems, ...atColumns(wrong, columns, problems)]
-    const said = {row, name: text('name'), problems: all}
-    if (!parsed.success || all.length > 0) return {...said, outcome: 'refused', input: null}
-    const {version: _, ...given} = parsed.data
-    const targets = targetNames.slice(0, levelPoints[scale].length).flatMap((name) => given[name] ?? [])
-    const {name, weight, measure, direction, dataSource, evidence, owner} = given
-    const kept = {name, weight, measure, direction, targets: JSON.stringify(targets), dataSource, evidence}
-    const before = byName.get(bare(name))
-    return {...said, outcome: before ? 'changed' : 'new', input: {...kept, owner, ownerOfficialId: null}}
+      ...problemIf(seen.has(key), 'name', 'agreementImport.twice'),
+    ])
+    seen.add(key)
+    const said = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), problems}
+    if (!data || problems.length > 0) return {...said, outcome: 'refused', input: null}
+    const {name, weight, measure, direction, dataSource, evidence, owner} = data
+    const input = {
+      ...{name, weight, measure, direction, owner},
+      targets: JSON.stringify(targetNames.flatMap((each) => data[each] ?? [])),
+      ...('dataSource' in values && {dataSource}),
+      ...('evidence' in values && {evidence}),
+      ...('owner' in values && {ownerOfficialId: null}),
+    }
+    const emptied = emptiedBy(row, columns, {
+      ...stored,
+      dataSource: before?.dataSource,
+      evidence: before?.evidence,
+      owner: before?.ownerOfficialId,
+    })
+    return {...said, outcome: before ? 'changed' : 'new', input, emptied}
   })
 }
 
-const compared = ['name', 'weight', 'measure', 'direction', 'targets', 'dataSource', 'evidence'] as const
-
 /** Whether the agreement already has the indicator exactly like this. */
-export const isSame = (input: ImportedIndicator, before: IndicatorTable | undefined): boolean =>
-  before !== undefined &&
-  compared.every((field) => input[field] === before[field]) &&
-  (input.owner === null || input.ownerOfficialId === before.ownerOfficialId)
+export const isSame = ({owner: _, ...input}: ImportedIndicator, before: IndicatorTable | undefined): boolean =>
+  before !== undefined && !differs(before, input)

@@ -1,11 +1,14 @@
 import {zodProblems} from '../../platform/http/zod-problems.ts'
-import type {Translate} from '../../platform/messages/index.ts'
+import {langs, translator} from '../../platform/messages/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
-import type {Sheet} from '../../platform/sheets/cell.ts'
+import {atColumns} from '../../platform/table/previewed.ts'
+import type {Table} from '../../platform/table/read-table.ts'
+import {rowAt} from '../../platform/table/reading.ts'
+import {cleanCell} from '../../platform/table/texts.ts'
 import {resultForm} from '../indicator/result.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {resultColumns} from './columns.ts'
-import {atColumns, bare, type ReadRow, rowsOf} from './read-rows.ts'
+import {bare, emptiedBy, type ReadRow} from './read-rows.ts'
 
 /** `version`: the version of the result that existed when the workbook was read; 0 if there was none. */
 export type ImportedResult = {indicatorId: string; value: number | null; note: string | null; version: number}
@@ -14,47 +17,47 @@ type Known = {
   indicators: readonly IndicatorTable[]
   /** The results of the period that the workbook is for. */
   results: readonly IndicatorResultTable[]
-  languages: readonly Translate[]
 }
 
 const yes = ['ได้', 'มี', 'ทำได้', '1']
 const no = ['ไม่ได้', 'ไม่มี', 'ทำไม่ได้', '0']
 
 /** The words people write for yes and no. */
-function answerOf(text: string, languages: readonly Translate[]): string {
+function answerOf(text: string): string {
   const said = (key: string, more: string[]) =>
-    [...languages.map((t) => t(key).toLowerCase()), ...more].some((word) => bare(word) === bare(text).toLowerCase())
+    [...langs.map((lang) => translator(lang)(key).toLowerCase()), ...more].some(
+      (word) => bare(word) === bare(text).toLowerCase(),
+    )
   if (said('layout.yes', yes)) return 'yes'
   return said('layout.no', no) ? 'no' : text
 }
 
-/** @throws Refusal invalid at `file` */
-export function readResults(sheet: Sheet, {indicators, results, languages}: Known): ReadRow<ImportedResult>[] {
+export function readResults({rows, reading}: Table, {indicators, results}: Known): ReadRow<ImportedResult>[] {
   const byName = new Map(indicators.map((each) => [bare(each.name), each]))
   const resultOf = new Map(results.map((each) => [each.indicatorId, each]))
   const seen = new Set<string>()
-  return rowsOf(sheet, resultColumns).map(({row, text, problems}): ReadRow<ImportedResult> => {
-    const indicator = byName.get(bare(text('name')))
-    const [value, note] = [text('value'), text('note')]
-    const said = {row, name: text('name')}
-    if (indicator && problems.length === 0 && value === '' && note === '')
+  return rows.map((row): ReadRow<ImportedResult> => {
+    const {name = '', value = '', note} = row.values
+    const indicator = byName.get(bare(name))
+    const before = resultOf.get(indicator?.id ?? '')
+    const said = {...rowAt(row.place, reading.sheets), name: cleanCell(row.written.name)}
+    if (indicator && row.problems.length === 0 && value === '' && !note)
       return {...said, problems: [], outcome: 'empty', input: null}
     const isAnswer = indicator?.direction === 'yes-no'
-    const typed = {value: isAnswer ? answerOf(value, languages) : value, note, version: 0}
+    const typed = {value: isAnswer ? answerOf(value) : value, note: note ?? before?.note, version: 0}
     const parsed = resultForm(indicator?.direction ?? 'rising').safeParse(typed)
     const wrong: Problem[] = [
       ...(indicator ? [] : [{field: 'name', message: {key: 'agreementImport.unknownIndicator'}}]),
       ...(indicator && seen.has(indicator.id) ? [{field: 'name', message: {key: 'agreementImport.twice'}}] : []),
       ...(parsed.success ? [] : zodProblems(parsed.error)),
     ]
-    const all = [...problems, ...atColumns(wrong, resultColumns, problems)]
+    const all = atColumns(row, resultColumns, wrong)
     if (!indicator || !parsed.success || all.length > 0)
       return {...said, problems: all, outcome: 'refused', input: null}
     seen.add(indicator.id)
-    const before = resultOf.get(indicator.id)
     const {value: reached, note: why} = parsed.data
     const input = {indicatorId: indicator.id, value: reached, note: why, version: before?.version ?? 0}
     const outcome = !before ? 'new' : before.value === reached && before.note === why ? 'same' : 'changed'
-    return {...said, problems: [], outcome, input}
+    return {...said, problems: [], outcome, input, emptied: emptiedBy(row, resultColumns, before ?? {})}
   })
 }
