@@ -75,6 +75,7 @@ export const audit: Slice = {
   records,
   tables: {
     universe: later(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
+    population: later(async () => (await import('./paper/sample.actions.ts')).populationIntake),
   },
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   panels: later(async () => (await import('./finding/follow-up/follow-up.page.ts')).followUpPanels),

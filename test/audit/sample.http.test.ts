@@ -1,6 +1,7 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {samples} from '../support/files.ts'
+import {sendAsProgram} from '../support/table-answers.ts'
 import {fieldwork} from '../support/working-papers.ts'
 
 const asked = {population: 'numbers', count: '500', lines: '', column: '', method: 'random', size: '10', seed: ''}
@@ -50,9 +51,9 @@ test('a sample is drawn from a pasted list or a column of a workbook, with the w
   )
   const book = {field: 'file', name: 'ทะเบียน.xlsx', bytes: samples.xlsx}
   const fields = {...asked, population: 'workbook', size: '1', version: '2'}
-  const unknown = await auditor.client.upload(`${address}/sample`, {...fields, column: 'ไม่มี'}, book)
+  const unknown = await sendAsProgram(auditor, `${address}/sample`, {...fields, column: 'ไม่มี'}, book.bytes)
   t.is(unknown.status, 422)
-  t.regex(unknown.text, /คอลัมน์ที่มี: ชื่อ/)
+  t.regex(await unknown.text(), /"column"/)
   t.is((await auditor.client.upload(`${address}/sample`, {...fields, column: 'ชื่อ'}, book)).status, 303)
   const again = (await read(auditor, address)).sample
   t.deepEqual(again.drawn, [{number: 1, text: 'มุกดา'}])

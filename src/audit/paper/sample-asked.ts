@@ -4,12 +4,13 @@ import {z} from 'zod'
 import type {State} from '../../platform/http/context.ts'
 import {choice, optionalText, optionalWholeNumber, wholeNumber} from '../../platform/http/fields.ts'
 import {readForm} from '../../platform/http/read-form.ts'
-import {invalid, invalidField, type Problem, Refusal} from '../../platform/refusal.ts'
-import {textOf} from '../../platform/sheets/cell.ts'
-import {readSheet} from '../../platform/sheets/read-sheet.ts'
+import {invalidField, type Problem} from '../../platform/refusal.ts'
+import type {TableForm} from '../../platform/table/form.ts'
+import type {Table} from '../../platform/table/read-table.ts'
+import {rowsNamed} from '../../platform/table/reading.ts'
+import {cleanCell, wordKey} from '../../platform/table/texts.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
-import type {SampleAsked} from './sample.actions.ts'
-import {mostInPopulation, mostInSample, mostLines, sampleMethods} from './sample.ts'
+import {mostInPopulation, mostInSample, mostLines, type Sample, sampleMethods} from './sample.ts'
 
 const form = z.object({
   population: choice(['numbers', 'list', 'workbook']),
@@ -23,10 +24,10 @@ const form = z.object({
 })
 
 type Form = z.output<typeof form>
-type Population = Pick<SampleAsked, 'count' | 'population' | 'source' | 'lines'>
+export type Population = Pick<Sample, 'count' | 'population' | 'source' | 'lines'>
 
 /** Makes a seed if none was given. @throws Refusal invalid at the fields concerned */
-export async function readSampleAsked({body, uploads}: Pick<State, 'body' | 'uploads'>): Promise<SampleAsked> {
+export function readSampleAsked({body, uploads}: Pick<State, 'body' | 'uploads'>): Form & {seed: string} {
   const missing: Problem[] = []
   const need = (population: string, field: string, there: boolean) => {
     if (body.population === population && !there) missing.push({field, message: {key: 'form.required'}})
@@ -35,25 +36,17 @@ export async function readSampleAsked({body, uploads}: Pick<State, 'body' | 'upl
   need('list', 'lines', linesOf(body.lines).length > 0)
   need('workbook', 'file', uploads.length > 0)
   const given = readForm(form, body, missing)
-  const population = await populationOf(given, uploads)
-  if (given.size > population.count)
-    throw invalidField('size', 'paper.problem.sampleTooLarge', {count: population.count})
-  const {size, method, version} = given
-  return {...population, size, method, version, seed: given.seed ?? madeSeed()}
+  return {...given, seed: given.seed ?? madeSeed()}
 }
 
 /** Ten digits, which are easy to read aloud and to type again. */
 const madeSeed = () => String(randomInt(1_000_000_000, 10_000_000_000))
 
-async function populationOf(given: Form, uploads: State['uploads']): Promise<Population> {
-  if (given.population === 'numbers') return {population: 'numbers', count: given.count ?? 0, source: null, lines: null}
-  if (given.population === 'list')
-    return counted({population: 'list', source: null, lines: linesOf(given.lines)}, 'lines')
-  const [upload] = uploads
-  if (!upload) throw invalidField('file', 'form.required')
-  const {heading, lines} = await columnOf(upload.bytes, given.column)
-  return counted({population: 'workbook', source: `${upload.name} · ${heading}`, lines}, 'file')
-}
+/** A population that was typed into the form. */
+export const typedPopulation = ({population, count, lines}: Form): Population =>
+  population === 'numbers'
+    ? {population, count: count ?? 0, source: null, lines: null}
+    : counted({population, source: null, lines: linesOf(lines)}, 'lines')
 
 function counted(of: Omit<Population, 'count'> & {lines: string[]}, field: string): Population {
   const count = of.lines.length
@@ -69,28 +62,20 @@ const linesOf = (given: unknown): string[] =>
     .map((line) => cleanText(line))
     .filter(Boolean)
 
-/** The column with this heading, or the first column. Rows above the headings are skipped. */
-async function columnOf(bytes: Uint8Array, wanted: string | null): Promise<{heading: string; lines: string[]}> {
-  const [head, ...rows] = (await sheetOf(bytes, wanted)).rows
-  const headings = (head?.cells ?? []).map((cell) => cleanText(textOf(cell)))
-  const at = wanted === null ? 0 : headings.indexOf(cleanText(wanted))
-  if (at < 0)
-    throw invalid([
-      {
-        field: 'column',
-        message: {key: 'paper.problem.noColumn', values: {columns: headings.filter(Boolean).join(', ')}},
-      },
-    ])
-  const lines = rows.map(({cells}) => cleanText(textOf(cells[at]))).filter(Boolean)
-  return {heading: headings[at] ?? '', lines}
-}
+/** The column with this heading, or the first if it is ''. What is answered for one heading holds for no other. */
+export const populationForm = (heading: string): TableForm => ({
+  name: `population:${wordKey(heading)}`,
+  mostRows: mostLines,
+  columns: [{field: 'item', heading: heading || 'รายการที่ใช้สุ่ม', kind: 'any', needed: true, key: true, first: !heading}],
+})
 
-/** Reports an unreadable file as a problem with the field it was chosen in. */
-async function sheetOf(bytes: Uint8Array, wanted: string | null) {
-  try {
-    return await readSheet(bytes, {headings: wanted === null ? [] : [wanted]})
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    throw invalidField('file', error.told.key, error.told.values)
-  }
+/** @throws Refusal invalid at `file`: leaving out what cannot be read would make it another population */
+export function populationIn({rows, reading}: Table, fileName: string): Population {
+  const unread = rows.filter(({problems}) => problems.length > 0).map(({place}) => place)
+  if (unread.length > 0)
+    throw invalidField('file', 'paper.problem.unreadItems', {rows: rowsNamed(unread, reading.sheets)})
+  const headings = reading.questions.filter(({answer}) => answer === 'item').map(({column}) => column)
+  // a row with a dash for its number is an item too
+  const lines = rows.map(({written}) => cleanCell(written.item))
+  return counted({population: 'workbook', source: `${fileName} · ${headings.join(', ')}`, lines}, 'file')
 }

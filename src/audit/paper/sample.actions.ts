@@ -1,10 +1,34 @@
-import type {Work} from '../../platform/work.ts'
+import {can} from '../../platform/access/ability.ts'
+import {forbidden, invalidField, notFound} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import type {Intake} from '../../platform/table/sent/sent.intake.ts'
+import type {About} from '../../platform/table/sent/sent.ts'
+import type {Caller, Work} from '../../platform/work.ts'
 import {drawSample, hashOfLines, type Sample} from './sample.ts'
+import {type Population, populationForm, populationIn} from './sample-asked.ts'
 import {paperToWrite, writeInPaper} from './working-paper.actions.ts'
-import {papers} from './working-paper.store.ts'
+import {papers, visiblePaper} from './working-paper.store.ts'
+import {paperAddress} from './working-paper.ts'
 
-export type SampleAsked = Pick<Sample, 'count' | 'size' | 'method' | 'seed' | 'population' | 'source' | 'lines'> & {
-  version: number
+type Drawing = Pick<Sample, 'size' | 'method' | 'seed'> & {version: number}
+type SampleAsked = Population & Drawing
+
+/** A population from a file. `drawing` is the rest of the form, as JSON. @throws Refusal not-found, forbidden */
+export async function populationIntake({db}: Parts, {ability}: Caller, about: About): Promise<Intake> {
+  const {id = '', paperId = '', column = '', drawing = ''} = about
+  const paper = await visiblePaper(db, ability, id, paperId)
+  if (!paper) throw notFound()
+  if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
+  return {
+    office: {area: 'audit', unitId: paper.unitId},
+    from: {label: 'paper.sample.draw', href: `${paperAddress(paper)}/sample`},
+    form: populationForm(column),
+    atOnce: true,
+    async take(work, {name}, table) {
+      await samplePaper(work, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})
+      return {location: paperAddress(paper), said: {key: 'paper.said.sampled'}}
+    },
+  }
 }
 
 /** Draws the sample and stores it with its seed. An earlier sample remains in the trail. */
@@ -14,8 +38,9 @@ export async function samplePaper(
   paperId: string,
   {version, ...asked}: SampleAsked,
 ): Promise<void> {
+  const {lines, count} = asked
+  if (asked.size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
   const {paper} = await paperToWrite(work, engagementId, paperId, version)
-  const {lines} = asked
   const sample: Sample = {
     ...asked,
     populationHash: lines && hashOfLines(lines),

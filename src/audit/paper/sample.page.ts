@@ -1,9 +1,10 @@
 import {formPage} from '../../platform/http/form-page.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import type {Translate} from '../../platform/messages/index.ts'
+import {tableField} from '../../platform/table/sent/sent.page.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {crumbsTo} from './paper-index.page.ts'
-import {sampleMethods} from './sample.ts'
+import {mostLines, sampleMethods} from './sample.ts'
 import type {PaperRow} from './working-paper.store.ts'
 import {paperAddress} from './working-paper.ts'
 
@@ -42,14 +43,7 @@ export function sampleForm(
         optional: true,
         rows: 6,
       },
-      {
-        name: 'file',
-        kind: 'file',
-        label: 'paper.sample.file',
-        help: 'paper.sample.fileHelp',
-        accept: '.xlsx,.csv',
-        optional: true,
-      },
+      {...tableField('paper.sample.file', mostLines), optional: true},
       {
         name: 'column',
         kind: 'text',

@@ -1,18 +1,19 @@
 import {showDocument} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import {formRoute, type Given} from '../../platform/http/form-route.ts'
+import {type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
-import {notFound} from '../../platform/refusal.ts'
+import {invalidField, notFound} from '../../platform/refusal.ts'
 import {recordSeen} from '../../platform/seen.ts'
 import {writeWorkbook} from '../../platform/sheets/write-workbook.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {receiveTable} from '../../platform/table/sent/sent.actions.ts'
 import {samplePrint} from './paper-print.page.ts'
 import {changePaper, paperPath, unitNameOf} from './paper-route.ts'
 import {paperFileOf, paperOf, readPaper, writtenFileOf} from './read-paper.ts'
 import {samplePaper} from './sample.actions.ts'
 import {sampleForm} from './sample.page.ts'
 import {sampleOf} from './sample.ts'
-import {readSampleAsked} from './sample-asked.ts'
+import {readSampleAsked, typedPopulation} from './sample-asked.ts'
 import {papers} from './working-paper.store.ts'
 
 /** The sample of a working paper: drawing, printing and exporting it. */
@@ -20,11 +21,7 @@ export function sampleRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: `${paperPath}/sample`,
     show: (ctx, given) => showForm(ctx, parts, given),
-    submit: async (ctx) => {
-      await writtenFileOf(ctx, parts, {values: null})
-      const asked = await readSampleAsked(ctx.state)
-      return changePaper(ctx, parts, 'paper.said.sampled', (work, id, paperId) => samplePaper(work, id, paperId, asked))
-    },
+    submit: (ctx) => submitForm(ctx, parts),
   })
   router.get(`${paperPath}/sample/print`, (ctx) => printSample(ctx as Ctx, parts))
   router.get(`${paperPath}/sample.xlsx`, (ctx) => sendSample(ctx as Ctx, parts))
@@ -33,7 +30,25 @@ export function sampleRoutes(router: Routes, parts: Parts): void {
 async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const engagement = await writtenFileOf(ctx, parts, given)
   const paper = await paperOf(ctx, parts, engagement.id)
-  show(ctx, parts, 'form', sampleForm({engagement, paper}, given, wordsFor(ctx)), given.status)
+  show(ctx, parts, 'audit/paper/sample', sampleForm({engagement, paper}, given, wordsFor(ctx)), given.status)
+}
+
+async function submitForm(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id} = await writtenFileOf(ctx, parts, {values: null})
+  const given = readSampleAsked(ctx.state)
+  const {size, method, seed, version, column} = given
+  const drawing = {size, method, seed, version}
+  if (given.population !== 'workbook') {
+    const asked = {...typedPopulation(given), ...drawing}
+    return changePaper(ctx, parts, 'paper.said.sampled', (work, _, paperId) => samplePaper(work, id, paperId, asked))
+  }
+  const {id: paperId} = await paperOf(ctx, parts, id)
+  const about = {id, paperId, column: column ?? '', drawing: JSON.stringify(drawing)}
+  return receiveTable(ctx, parts, 'population', about).catch((error) => {
+    // where nobody is asked, a heading that the file lacks is told at the field in which it was typed
+    const {key, values} = error.problems?.[0]?.message ?? {}
+    throw column && key === 'table.problem.headings' ? invalidField('column', key, values) : error
+  })
 }
 
 async function printSample(ctx: Ctx, parts: Parts): Promise<void> {
