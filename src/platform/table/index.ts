@@ -6,7 +6,7 @@ import {sentTables} from './sent/sent.ts'
 export const tables: Slice = {
   name: 'tables',
   pages: {
-    under: ['tables', 'settings'],
+    under: ['settings', 'tables'],
     async read() {
       const [{answerRoutes}, {sentRoutes}] = await Promise.all([
         import('./answer/answer.routes.ts'),
