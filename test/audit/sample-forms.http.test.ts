@@ -77,6 +77,13 @@ test('items that only look like notes or totals stay in the population', (t) => 
   t.is(linesOf({...register, rows: [['#1'], ['(2) ค่าน้ำ'], ...register.rows]}, [], '')?.length, 14)
 })
 
+test('a list of one column is not passed over for a wider sheet after it, which is named', (t) => {
+  const list = laidOut({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
+  const table = readTable([...list, ...laidOut(register, [])], populationForm(''), {today: '2026-12-01'})
+  t.is(populationIn(table, 'ก').source, 'ก · ฎีกา')
+  t.like(table.reading.remarks, [{problem: {key: 'table.remark.otherSheet'}}])
+})
+
 test('an unknown heading is asked and remembered, and changes no other heading', async (t) => {
   const {client, address, send, sample} = await desk(t)
   const {location} = await send(register, [], {column: 'เรื่อง'})

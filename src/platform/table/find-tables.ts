@@ -22,6 +22,8 @@ export type Found = {
 type Head = {from: number; to: number; score: number}
 
 const searchedRows = 50
+/** A single column with more lines is a list. */
+const coverLines = 10
 const deepest = 3
 /** A row with fewer known headings than this share of the best one's is a title or a legend. */
 const enough = 0.6
@@ -36,7 +38,10 @@ export function findTables(sheets: readonly Sheet[], reader: HeadingReader, leas
   if (named.length > limits.sheets) throw new Refusal('too-large', said('problem.tooManyTables', {most: limits.sheets}))
   if (named.length > 0) return named
   const shaped = sheets.filter(({rows}) => rows.length > 0).map((sheet) => byShape(sheet, reader))
-  const first = shaped.find(({rows}) => rows.some((row) => filledCells(row).length > 1)) ?? shaped[0]
+  const first =
+    shaped.find(
+      ({rows}) => (least === 1 && rows.length > coverLines) || rows.some((row) => filledCells(row).length > 1),
+    ) ?? shaped[0]
   return shaped.filter((each) => labelsOf(each) === labelsOf(first ?? each))
 }
 

@@ -38,7 +38,7 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const read = [...new Set(parts.map(({sheet}) => sheet))]
   for (const part of parts) part.sheetAt = read.indexOf(part.sheet)
   for (const part of wanted) for (const each of part.matched) tellColumn(part, each, form, asking)
-  if (parts.length > 0) tellUnread(sheets, all, parts, asking)
+  if (parts.length > 0) tellUnread(sheets, all, parts, form, asking)
   const isLacking = parts.length === 0 && (wanted.length > 0 || likely.length === 0)
   return {parts, sheets: read.map(({name}) => name), problems: isLacking ? lacksOf(wanted[0], needed) : []}
 }
@@ -102,7 +102,13 @@ function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Ask
 }
 
 /** A cover is passed over without a word; a sheet that may hold records is not. */
-function tellUnread(sheets: readonly Sheet[], all: readonly Part[], parts: readonly Part[], asking: Asking): void {
+function tellUnread(
+  sheets: readonly Sheet[],
+  all: readonly Part[],
+  parts: readonly Part[],
+  form: TableForm,
+  asking: Asking,
+): void {
   for (const part of all.filter((each) => !parts.includes(each) && each.rows.length > 0)) {
     const {sheet, missing, doubled, head} = part
     const columns = [...missing, ...doubled.flatMap(({doubts}) => doubts)].map(({heading}) => heading).join(', ')
@@ -110,7 +116,8 @@ function tellUnread(sheets: readonly Sheet[], all: readonly Part[], parts: reado
     asking.remark(said(columns === '' ? 'remark.unreadSheet' : 'remark.lackingTable', values))
   }
   const isWide = ({rows}: Sheet) =>
-    rows.filter(({cells}) => cells.filter((cell) => cell !== null).length > 3).length > 1
+    rows.filter(({cells}) => cells.filter((cell) => cell !== null).length >= Math.min(4, form.columns.length)).length >
+    1
   for (const sheet of sheets) {
     if (sheet.hidden) asking.remark(said('remark.hiddenSheet', {name: sheet.name}))
     else if (!all.some((part) => part.sheet === sheet) && isWide(sheet))
