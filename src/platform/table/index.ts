@@ -6,7 +6,7 @@ import {sentTables} from './sent/sent.ts'
 export const tables: Slice = {
   name: 'tables',
   pages: {
-    under: ['tables', 'settings'],
+    under: ['settings', 'tables'],
     async read() {
       const [{answerRoutes}, {sentRoutes}] = await Promise.all([
         import('./answer/answer.routes.ts'),
@@ -19,7 +19,7 @@ export const tables: Slice = {
     },
   },
   abilities({actor, allow, has}) {
-    if (has(...roles)) allow('read', 'SentTable', {accountId: actor.accountId})
+    if (has(...roles) || actor.officialId !== null) allow('read', 'SentTable', {accountId: actor.accountId})
   },
   records: {...sentTables.record, ...tableAnswers.record},
 }
