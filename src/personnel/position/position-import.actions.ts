@@ -66,10 +66,9 @@ async function keepPreview(work: Work, {id, name, again}: Taken, checked: Checke
  * Plans the job to add the rows without problems.
  * @throws Refusal not-found; conflict when it was applied, has changed since `version`, or there are no such rows
  */
-export async function planPositions(work: Work, id: string, version?: number): Promise<string> {
+export async function planPositions(work: Work, id: string, version: number | null): Promise<string> {
   const row = await previewedImport(work, id)
-  if (version !== undefined && version !== row.version)
-    throw conflict(row.jobId ? 'refusal.changed' : 'listed.readAgain')
+  if (version !== null && version !== row.version) throw conflict(row.jobId ? 'refusal.changed' : 'listed.readAgain')
   if (row.accepted === 0) throw conflict('positionImport.problem.nothing')
   const jobId = await planJob(work.db, {
     kind: applyPositionsJob,

@@ -3,18 +3,17 @@ import type {Ctx} from '../../platform/http/context.ts'
 import {actionRoute, callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
-import {readForm} from '../../platform/http/read-form.ts'
 import {sendWorkbook} from '../../platform/http/send-workbook.ts'
 import {idPattern} from '../../platform/ids.ts'
 import {jobProgress} from '../../platform/jobs/index.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {versionSeen} from '../../platform/table/previewed.ts'
 import {receiveTable} from '../../platform/table/sent/sent.actions.ts'
 import {readingPanel} from '../../platform/table/sent/sent.page.ts'
 import {sentOf} from '../../platform/table/sent/sent.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
-import {seenReading} from '../workbook/listed.ts'
 import {planPositions} from './position-import.actions.ts'
 import {positionImportPage, sendPositionsPage} from './position-import.page.ts'
 import {positionImports} from './position-import.store.ts'
@@ -36,7 +35,7 @@ export function positionImportRoutes(router: Routes, parts: Parts): void {
   router.get(`${positionImportsAddress}/:id`, (ctx) => showImport(ctx as Ctx, parts))
   actionRoute(router, `${positionImportsAddress}/:id/application`, async (ctx) => ({
     location: await inWork(parts, callerOf(ctx), (work) =>
-      planPositions(work, String(ctx.params.id), readForm(seenReading, ctx.state.body).version),
+      planPositions(work, String(ctx.params.id), versionSeen(ctx.state.body)),
     ),
     said: {key: 'positionImport.said.planned'},
   }))

@@ -1,5 +1,4 @@
 // What lists of posts and annexes of orders have in common.
-import {z} from 'zod'
 import type {Message} from '../../platform/refusal.ts'
 import type {TableRow} from '../../platform/table/rows.ts'
 
@@ -16,6 +15,3 @@ export const rowProblems = ({problems}: TableRow, others: readonly RowProblem[])
   [...problems.map(({column, problem, hint}) => ({column, problem, todo: hint})), ...others].filter(
     ({column}, at, all) => all.findIndex((each) => each.column === column) === at,
   )
-
-/** The reading that the sender of a button saw. Programs need not say. */
-export const seenReading = z.object({version: z.coerce.number('form.unreadable').optional()})

@@ -150,7 +150,7 @@ export async function annexIntake(
 /** It follows from what was read, because an answer that a colleague gives for another file changes that too. */
 export function versionOf({rows}: Table<ReadField>): number {
   const read = rows.filter(({problems}) => problems.length === 0).map(({values}) => values)
-  return Number.parseInt(markOf(JSON.stringify(read)).slice(0, 12), 16)
+  return 1 + (Number.parseInt(markOf(JSON.stringify(read)).slice(0, 12), 16) % 1_000_000)
 }
 
 /**

@@ -5,18 +5,17 @@ import type {Ctx} from '../../../platform/http/context.ts'
 import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../../platform/http/page.ts'
 import {queryOf} from '../../../platform/http/query.ts'
-import {readForm} from '../../../platform/http/read-form.ts'
 import {sendWorkbook} from '../../../platform/http/send-workbook.ts'
 import {conflict, notFound} from '../../../platform/refusal.ts'
 import {recordSeen} from '../../../platform/seen.ts'
 import type {Parts, Routes} from '../../../platform/slice.ts'
+import {versionSeen} from '../../../platform/table/previewed.ts'
 import {refusedWorkbook} from '../../../platform/table/refused-workbook.ts'
 import {keptTable, receiveTable, tableIn} from '../../../platform/table/sent/sent.actions.ts'
 import {readingPanel} from '../../../platform/table/sent/sent.page.ts'
 import {sentOf} from '../../../platform/table/sent/sent.ts'
 import {inWork} from '../../../platform/work.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
-import {seenReading} from '../../workbook/listed.ts'
 import {draftSeen} from '../order.routes.ts'
 import {orders} from '../order.store.ts'
 import {orderAddress, ordersAddress} from '../order.ts'
@@ -70,8 +69,8 @@ async function showAnnex(ctx: Ctx, parts: Parts): Promise<void> {
 
 async function submitAnnex(ctx: Ctx, parts: Parts): Promise<Done> {
   const {order, table} = await annexOf(ctx, parts)
-  const {version} = readForm(seenReading, ctx.state.body)
-  if (version !== undefined && version !== versionOf(table)) throw conflict('listed.readAgain')
+  const version = versionSeen(ctx.state.body)
+  if (version !== null && version !== versionOf(table)) throw conflict('listed.readAgain')
   let count = 0
   const location = await inWork(parts, callerOf(ctx), async (work) => {
     count = await takeAnnex(work, parts.keys, order.id, table)
