@@ -1,13 +1,11 @@
 // The personnel workbook as offices keep it: what its columns are called, and what they hold.
 import type {Column, TableForm} from '../../platform/table/form.ts'
-import {isNothing} from '../../platform/table/texts.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
 import {addYears, type Day} from '../../platform/thai/day.ts'
 import {readTitle} from '../../platform/thai/title.ts'
-import {readPositionLevel} from '../position/position-level.ts'
 import {type ColumnField, columns} from './columns.ts'
 import {isWholeName, nameParts, titleAndName} from './name-parts.ts'
-import {kindWords, levelWords, mayHaveLevel, statusWords, titleAndLevel, typeWords} from './position-words.ts'
+import {kindWords, levelOffTitle, levelWords, mayHaveLevel, statusWords, typeWords} from './position-words.ts'
 import type {Unit} from './unit-lookup.ts'
 import {unitWords} from './unit-words.ts'
 
@@ -92,14 +90,11 @@ const splitFirstName: Split = (text, beside) => {
   return title ? {title, firstName: rest} : null
 }
 
-/** Where the level's own cell says otherwise, the title stays whole and the row gets a remark. */
 const splitPositionTitle: Split = (text, beside) => {
-  const parts = titleAndLevel(text)
-  if (!parts || !mayHaveLevel(beside('personnelType'))) return null
-  const own = beside('positionLevel') ?? ''
-  const [one, other] = [readPositionLevel(parts.level, null), readPositionLevel(own, null)]
-  const agrees = isNothing(own) || (one.ok && other.ok && one.level === other.level)
-  return agrees ? {positionTitle: parts.title, positionLevel: parts.level} : null
+  const parts = levelOffTitle(text, beside('positionLevel'))
+  return parts && mayHaveLevel(beside('personnelType'))
+    ? {positionTitle: parts.title, positionLevel: parts.level}
+    : null
 }
 
 /** The ages between which people are likely to stand in an office's table. */

@@ -1,7 +1,7 @@
 // Kinds of staff, types and levels of posts, and statuses as the words of a table.
 import {keptFor} from '../../platform/kept.ts'
 import type {Unknown, Words} from '../../platform/table/form.ts'
-import {wordKey} from '../../platform/table/texts.ts'
+import {isNothing, wordKey} from '../../platform/table/texts.ts'
 import {unbroken} from '../../platform/table/values.ts'
 import {nearestFirst} from '../../platform/table/words.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
@@ -71,6 +71,14 @@ export const titleAndLevel = (text: string) =>
     const [, title, word, short] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
     return title ? {title, level: word ?? short ?? ''} : null
   })
+
+/** The same, unless the level's `own` cell says otherwise: then the title stays whole. */
+export function levelOffTitle(text: string, own = '') {
+  const parts = titleAndLevel(text)
+  if (!parts || isNothing(own)) return parts
+  const [one, other] = [readPositionLevel(parts.level, null), readPositionLevel(own, null)]
+  return one.ok && other.ok && one.level === other.level ? parts : null
+}
 
 /** Only civil servants have levels. A kind that is not known yet may turn out to be theirs. */
 export const mayHaveLevel = (kind: string | undefined): boolean =>

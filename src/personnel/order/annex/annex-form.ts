@@ -1,14 +1,12 @@
 // The annex as offices type it. It shows the old place beside the new one, so a column is read as the new one only
 // where its heading says so, or its sender does.
 import type {Column, TableForm, Words} from '../../../platform/table/form.ts'
-import {isNothing} from '../../../platform/table/texts.ts'
 import {listedWords} from '../../../platform/table/words.ts'
 import {cleanText} from '../../../platform/thai/clean-text.ts'
-import {readPositionLevel} from '../../position/position-level.ts'
 import {type Columns, mostRows} from '../../workbook/listed.ts'
 import {nameAndId} from '../../workbook/name-parts.ts'
 import {everydayHeadings as everyday} from '../../workbook/officials-form.ts'
-import {levelWords, titleAndLevel, typeWords} from '../../workbook/position-words.ts'
+import {levelOffTitle, levelWords, typeWords} from '../../workbook/position-words.ts'
 import type {Unit} from '../../workbook/unit-lookup.ts'
 import {unitWords} from '../../workbook/unit-words.ts'
 import type {AnnexField, ReadField} from './annex.ts'
@@ -42,14 +40,9 @@ function splitPlace(cell: string, unit: Words) {
   return {toUnitId: text.replace(title, ' '), toPositionTitle: title}
 }
 
-/** Where the level's own cell says otherwise, the title stays whole. */
 const splitTitle: NonNullable<Held['split']> = (text, beside) => {
-  const parts = titleAndLevel(text)
-  if (!parts) return null
-  const own = beside('toPositionLevel') ?? ''
-  const [one, other] = [readPositionLevel(parts.level, null), readPositionLevel(own, null)]
-  const agrees = isNothing(own) || (one.ok && other.ok && one.level === other.level)
-  return agrees ? {toPositionTitle: parts.title, toPositionLevel: parts.level} : null
+  const parts = levelOffTitle(text, beside('toPositionLevel'))
+  return parts && {toPositionTitle: parts.title, toPositionLevel: parts.level}
 }
 
 const consentWords = listedWords('consent', [
@@ -68,6 +61,9 @@ export function annexForm({headings, required}: Columns<AnnexField>, units: read
     toPositionType: {kind: typeWords, ...ofNew('ประเภท(?:ตำแหน่ง)?|ตำแหน่งประเภท')},
     toPositionLevel: {kind: levelWords, within: 'toPositionType', ...ofNew('(?:ประเภท(?:และ)?)?ระดับ(?:ตำแหน่ง)?')},
     toSalary: {kind: 'money', ...ofNew('(?:อัตรา)?(?:เงินเดือน|ค่าจ้าง|ค่าตอบแทน)(?!ที่.*เลื่อน)', 'ให้ได้รับเงินเดือน')},
+    toDepartment: {kind: 'term', ...ofNew('กรม')},
+    toRegisterKeeper: {kind: 'term', ...ofNew('ผู้เก็บทะเบียนประวัติ')},
+    toPayer: {kind: 'term', ...ofNew('ผู้เบิกจ่าย(?:เงินเดือน)?')},
     untilOn: {kind: 'day', ...ofNew('(?:วัน|วันที่)?สิ้นสุด(?:สัญญา(?:จ้าง)?)?', 'จนถึงวันที่', 'ถึง')},
     contractNumber: {kind: 'code', ...ofNew('เลขที่สัญญา(?:จ้าง)?|สัญญา(?:จ้าง)?เลขที่')},
     consent: {kind: consentWords, also: ['ความยินยอม', 'การยินยอม']},

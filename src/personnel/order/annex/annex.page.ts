@@ -4,7 +4,7 @@ import type {Given} from '../../../platform/http/form-route.ts'
 import type {Translate} from '../../../platform/messages/index.ts'
 import {rowAt} from '../../../platform/table/reading.ts'
 import type {readingPanel} from '../../../platform/table/sent/sent.page.ts'
-import {levelName} from '../../official/official.ts'
+import {postName} from '../../official/official.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../../workbook/listed.page.ts'
 import type {Columns} from '../../workbook/listed.ts'
@@ -102,7 +102,11 @@ export function annexPage(
 /** What the line changes for the official, in one sentence. */
 const saidBy = ({line}: TakenRow, directory: Directory, t: Translate): string =>
   [
-    [line.toPositionTitle, levelName(line.toPositionType, line.toPositionLevel)].filter(Boolean).join(' '),
+    postName({
+      positionTitle: line.toPositionTitle,
+      positionType: line.toPositionType,
+      positionLevel: line.toPositionLevel,
+    }),
     line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
     directory.get(line.toUnitId ?? '')?.label,
     renewalWords(line, t),

@@ -20,6 +20,9 @@ export const annexHeadings = {
   toPositionType: 'ประเภทตำแหน่งใหม่',
   toPositionLevel: 'ระดับใหม่',
   toSalary: 'เงินเดือนใหม่',
+  toDepartment: 'กรมที่รับโอน',
+  toRegisterKeeper: 'ผู้เก็บทะเบียนประวัติใหม่',
+  toPayer: 'ผู้เบิกจ่ายเงินเดือนใหม่',
   untilOn: 'ถึงวันที่',
   contractNumber: 'เลขที่สัญญาใหม่',
   consent: 'หนังสือยินยอม',
@@ -43,7 +46,7 @@ const posted: AnnexField[] = [
 const fieldsOf: Partial<Record<OrderAction, {says: AnnexField[]; needs: AnnexField[]}>> = {
   instate: {says: posted, needs: []},
   relocate: {says: posted, needs: []},
-  transfer: {says: posted, needs: []},
+  transfer: {says: [...posted, 'toDepartment', 'toRegisterKeeper', 'toPayer'], needs: []},
   promote: {says: posted, needs: ['toPositionLevel']},
   'probation-passed': {says: [], needs: []},
   'probation-failed': {says: [], needs: []},
@@ -99,6 +102,9 @@ export const atCell = ({field, message}: Problem): RowProblem => ({
 
 /** The cell that each problem of an order's checks is about. All other problems are shown at the official. */
 const cellOf: readonly [RegExp, AnnexField][] = [
+  [/open\.department/, 'toDepartment'],
+  [/open\.registerKeeper/, 'toRegisterKeeper'],
+  [/open\.payer/, 'toPayer'],
   [/salary/i, 'toSalary'],
   [/until|endsBefore|contractRuns/, 'untilOn'],
   [/placeMissing/, 'toUnitId'],

@@ -49,6 +49,24 @@ test('a transfer asks for what nothing tells', async (t) => {
   t.regex((await page(at)).lines[0].after, /ผู้เบิกจ่ายเงินเดือน กองคลัง/)
 })
 
+test('an annex is asked the same, and answers in columns of its own', async (t) => {
+  const {record, hr, official, page, enforce, belongs} = await house(t)
+  const at = (await record({kind: 'transfer'})).location?.match(/^.*\/orders\/\w+/)?.[0] ?? ''
+  const headings = ['ชื่อและนามสกุล', 'หน่วยงานใหม่', 'กรมที่รับโอน', 'ผู้เก็บทะเบียนประวัติใหม่', 'ผู้เบิกจ่ายเงินเดือนใหม่']
+  const bring = async (...cells: string[]) => {
+    const row = [`${official.firstName} ${official.surname}`, 'ที่ทำการปกครองจังหวัด', ...cells]
+    const bytes = Buffer.from(`${headings}\n${row}`)
+    return page((await hr.upload(`${at}/annexes`, {}, {field: 'file', name: 'ก.csv', bytes})).location ?? '')
+  }
+  t.like(
+    (await bring()).items[0].problems,
+    headings.slice(2).map((column) => ({column})),
+  )
+  await hr.post((await bring(next.department, next.registerKeeper, next.payer)).apply.action)
+  await enforce(at)
+  t.like(await belongs(), next)
+})
+
 test('a transfer that was issued without answers takes effect, and the old payer no longer stands', async (t) => {
   const {parts, draft, belongs, toUnitId} = await house(t)
   await draft({kind: 'transfer'}, {toUnitId})
