@@ -35,6 +35,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
       allow('draft', subject, unit)
     allow('read', 'Decision', {...unit, matter: {$in: matters}})
     allow('correct', 'AnnualAuditPlan', unit)
+    allow('read', 'SentTable', {area: 'audit', accountId: actor.accountId, ...unit})
     allow(['read', 'keep'], 'TableAnswer', {area: 'audit', ...unit})
   }
   const headed = {unitId: {$in: units('chief-auditor')}}

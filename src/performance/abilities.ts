@@ -32,6 +32,8 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
     allow(['read', 'report'], 'Agreement', {unitId: {$in: units('agency-hr-clerk')}, ...ofOffices})
   const sending = {unitId: {$in: units(...keepers, ...heads, 'agency-hr-clerk')}}
   allow(['read', 'keep'], 'TableAnswer', {area: 'performance', ...sending})
+  if (has(...keepers, ...heads, 'agency-hr-clerk') || actor.officialId !== null)
+    allow('read', 'SentTable', {area: 'performance', accountId: actor.accountId})
   const rulers = ['governor', 'deputy-governor'] as const
   if (has(...rulers)) allow('read', 'Agreement', {unitId: {$in: units(...rulers)}, ...ofOffices})
   if (actor.officialId === null) return

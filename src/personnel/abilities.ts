@@ -59,6 +59,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow(['read', 'answer'], 'CorrectionRequest')
     return
   }
+  if (has('administrator', ...registrars)) allow('read', 'SentTable', {area: 'personnel', accountId: actor.accountId})
   if (has('administrator')) {
     allow('import', 'Unit')
     allow(['read', 'keep'], 'TableAnswer', {area: 'personnel'})

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {importOfficials} from '../../src/personnel/index.ts'
+import {can} from '../../src/platform/access/ability.ts'
 import type {Role} from '../../src/platform/access/actor.ts'
 import {runJobs} from '../../src/platform/jobs/index.ts'
 import {type Client, serve, testParts} from '../support/app.ts'
@@ -112,4 +113,13 @@ test('values that empty cells would delete are counted before anything is writte
   t.regex(sent.cleared.items[0].text, /โทรศัพท์ว่างใน 2 แถว/)
   t.regex(sent.apply.follows.join(), /ลบโทรศัพท์เดิมของ 2 คน/)
   t.like((await importOfficials(parts, caller, emptied, {dryRun: true})).warnings, [{column: 'โทรศัพท์'}])
+})
+
+test('whoever has another duty now no longer reaches the tables he sent', async (t) => {
+  const parts = await testParts(t)
+  const {id} = await province(parts)
+  const {caller, accountId} = await account(parts, {roles: ['auditor'], unitId: id('จังหวัดมุกดาหาร')})
+  const reads = (area: string) =>
+    can(caller.ability, 'read', 'SentTable', {area, accountId, unitId: id('หน่วยงานตรวจสอบภายใน')})
+  t.deepEqual(['audit', 'personnel'].map(reads), [true, false])
 })

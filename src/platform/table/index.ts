@@ -1,4 +1,3 @@
-import {roles} from '../access/actor.ts'
 import type {Slice} from '../slice.ts'
 import {tableAnswers} from './answer/answer.ts'
 import {sentTables} from './sent/sent.ts'
@@ -17,9 +16,6 @@ export const tables: Slice = {
         sentRoutes(router, parts)
       }
     },
-  },
-  abilities({actor, allow, has}) {
-    if (has(...roles) || actor.officialId !== null) allow('read', 'SentTable', {accountId: actor.accountId})
   },
   records: {...sentTables.record, ...tableAnswers.record},
 }

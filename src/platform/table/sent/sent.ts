@@ -37,6 +37,7 @@ export type Sent = SentTable & Content
 export const sentTablesAddress = '/tables'
 export const sentAddress = (id: string): string => `${sentTablesAddress}/${id}`
 
+/** Each slice lets senders `read` their own in its area, for as long as they may send such tables. */
 export const sentTables = noun('sentTable', {
   subject: 'SentTable',
   event: 'table.sent',
