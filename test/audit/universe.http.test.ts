@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '../../src/platform/ids.ts'
-import {parseSheet} from '../../src/platform/sheets/parse-sheet.ts'
 import {auditOffice, type Staff} from '../support/audit-office.ts'
 import {read, send} from '../support/audit-plans.ts'
 import {manyThings, scores, thing} from '../support/auditables.ts'
 import {countQueries} from '../support/queries.ts'
+import {parseSheet} from '../support/sheet.ts'
 
 const list = '/audit/universe'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'

@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {readSheet} from '../../src/platform/sheets/read-sheet.ts'
+import {parseSheet} from '../support/sheet.ts'
 import {box, heading, openFile, seek} from './deeds.ts'
 import {houseFor} from './support.ts'
 
@@ -121,7 +121,7 @@ test.serial('what the list shows is taken away as a workbook and as text, and sa
     await page.getByRole('link', {name: new RegExp(form === 'xlsx' ? 'Excel' : 'CSV')}).click()
     const download = await coming
     t.regex(download.suggestedFilename(), new RegExp(`^บุคลากร 15 ม\\.ค\\. 2570\\.${form}$`))
-    const {rows} = await readSheet(readFileSync(await download.path()), {headings: ['นามสกุล']})
+    const {rows} = await parseSheet(readFileSync(await download.path()))
     const at = rows[0]?.cells.indexOf('นามสกุล') ?? -1
     const surnames = rows.slice(1).map(({cells}) => cells[at])
     t.deepEqual(surnames, ['เชื้อราชดี', 'ภูสีราช', 'ลำโคราช', 'สุวรรณสาคง', 'อุปดีคง'])

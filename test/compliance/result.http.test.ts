@@ -4,11 +4,11 @@ import {checkAll} from '../../src/compliance/index.ts'
 import {can} from '../../src/platform/access/ability.ts'
 import type {Role} from '../../src/platform/access/actor.ts'
 import {runJobs} from '../../src/platform/jobs/index.ts'
-import {readSheet} from '../../src/platform/sheets/read-sheet.ts'
 import {serve, testParts} from '../support/app.ts'
 import {htmlProblems} from '../support/html.ts'
 import {person} from '../support/people.ts'
 import {countQueries} from '../support/queries.ts'
+import {parseSheet} from '../support/sheet.ts'
 import {changeOfficial, officialIn, unitIn} from './support.ts'
 
 const rules = {
@@ -230,7 +230,7 @@ test('authority and severity narrow the list, its count, its pages and its workb
     )
     t.is((await client.getJson(path)).json().total, expected.length, question)
     const response = await fetch(`${client.url}/compliance/results/export.xlsx?${question}`, {headers: {cookie}})
-    const {rows} = await readSheet(new Uint8Array(await response.arrayBuffer()))
+    const {rows} = await parseSheet(new Uint8Array(await response.arrayBuffer()))
     t.is(rows.length, expected.length + 1, question)
   }
   const model = (await client.getJson('/compliance/results?authority=civil-service&severity=high&q=a')).json()
@@ -298,7 +298,7 @@ test('the workbook holds what the list shows, and the trail tells who took it al
   const items = await everyItem(client, '/compliance/results?outcome=breached')
   const response = await fetch(`${client.url}/compliance/results/export.xlsx?outcome=breached`, {headers: {cookie}})
   t.is(response.headers.get('content-type'), 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet')
-  const {rows} = await readSheet(new Uint8Array(await response.arrayBuffer()))
+  const {rows} = await parseSheet(new Uint8Array(await response.arrayBuffer()))
   t.is(rows.length, items.length + 1)
   t.false(JSON.stringify(rows).includes('2523'))
   const events = await parts.db

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {wordType} from '../../src/platform/documents/index.ts'
-import {readSheet} from '../../src/platform/sheets/read-sheet.ts'
 import {agreementRow, indicatorRow, resultRow} from '../support/agreement-rows.ts'
 import {type Client, serve, testParts} from '../support/app.ts'
 import {htmlProblems} from '../support/html.ts'
 import {person} from '../support/people.ts'
 import {province} from '../support/province.ts'
 import {countQueries} from '../support/queries.ts'
+import {parseSheet} from '../support/sheet.ts'
 
 /**
  * The province promises four things. The treasury carries the first; the agriculture office carries the second but
@@ -43,7 +43,7 @@ type Reader = Client & {cookie: string}
 
 const rowsAt = async ({url, cookie}: Reader, address: string) => {
   const response = await fetch(url + address, {headers: {cookie}})
-  return (await readSheet(new Uint8Array(await response.arrayBuffer()))).rows
+  return (await parseSheet(new Uint8Array(await response.arrayBuffer()))).rows
 }
 
 test('the governor sees how each indicator stands, what endangers the score most, and who has not reported', async (t) => {

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {textOf} from '../../src/platform/sheets/cell.ts'
-import {parseSheet} from '../../src/platform/sheets/parse-sheet.ts'
 import {writeWorkbook} from '../../src/platform/sheets/write-workbook.ts'
 import {appraisalOffice, formOf, indicators, levels, openRound, sendNow} from '../support/appraisals.ts'
 import {send} from '../support/meetings.ts'
 import {scored, screeningCommittee} from '../support/screening.ts'
+import {parseSheet} from '../support/sheet.ts'
 
 test('a round of which some were told says how many, and a screening committee can still be named', async (t) => {
   const office = await appraisalOffice(t)

@@ -3,13 +3,13 @@ import {importOfficials} from '../../src/personnel/index.ts'
 import {headingOf} from '../../src/personnel/workbook/columns.ts'
 import {planJob, runJobs} from '../../src/platform/jobs/index.ts'
 import type {Cell} from '../../src/platform/sheets/cell.ts'
-import {parseSheet} from '../../src/platform/sheets/parse-sheet.ts'
 import type {Parts} from '../../src/platform/slice.ts'
 import {type Client, serve, testParts} from '../support/app.ts'
 import {consoleCaller} from '../support/console.ts'
 import {person as account} from '../support/people.ts'
 import {allFields, fileOf, idOf, office, type Person, person} from '../support/personnel-file.ts'
 import {province} from '../support/province.ts'
+import {parseSheet} from '../support/sheet.ts'
 
 type Office = {parts: Parts; client: Client; cookie: string; unitId: string; register(people: Person[]): Promise<void>}
 

@@ -1,7 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '../../src/platform/access/actor.ts'
 import {runJobs} from '../../src/platform/jobs/index.ts'
-import {readSheet} from '../../src/platform/sheets/read-sheet.ts'
 import {serve, testParts} from '../support/app.ts'
 import {htmlProblems} from '../support/html.ts'
 import {type Fields, officialIn} from '../support/official-form.ts'
@@ -9,6 +8,7 @@ import {person} from '../support/people.ts'
 import {office} from '../support/personnel-file.ts'
 import {province} from '../support/province.ts'
 import {countQueries} from '../support/queries.ts'
+import {parseSheet} from '../support/sheet.ts'
 
 const address = '/personnel/officials/probations'
 const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'
@@ -97,7 +97,7 @@ test('each unit has its own count, the calendar is narrowed to one, and the work
   const narrowed = `${address}?unit=${id(labour)}`
   t.deepEqual(names((await client.getJson(narrowed)).json()), ['แรงงาน'])
   const file = await fetch(`${client.url}${address}/export.xlsx?unit=${id(labour)}`, {headers: {cookie}})
-  const {rows} = await readSheet(new Uint8Array(await file.arrayBuffer()))
+  const {rows} = await parseSheet(new Uint8Array(await file.arrayBuffer()))
   t.is(rows.length, 2)
   t.is(rows[1]?.cells[0], 'นายแรงงาน ใจดี')
 })

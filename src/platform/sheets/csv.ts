@@ -30,10 +30,6 @@ export function csvSheets(bytes: Uint8Array, most: Limits): Sheet[] {
   return built.sheets
 }
 
-/** The one sheet of `csvSheets`. */
-export const parseCsv = (bytes: Uint8Array, _isHeading: (text: string) => boolean, most: Limits): Sheet =>
-  csvSheets(bytes, most)[0]!
-
 type Record = {row: number; cells: string[]}
 
 /** The records of a text. @throws Refusal invalid that names the row where a quote is never closed */

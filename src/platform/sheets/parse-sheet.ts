@@ -40,7 +40,3 @@ export async function parseSheets(bytes: Uint8Array, most: Limits = limits): Pro
   if (sheets.every(({hidden}) => hidden)) throw new Refusal('invalid', {key: 'sheet.noVisibleSheet'})
   return sheets
 }
-
-/** The first visible sheet. */
-export const parseSheet = async (bytes: Uint8Array, _isHeading?: (text: string) => boolean): Promise<Sheet> =>
-  (await parseSheets(bytes)).find(({hidden}) => !hidden)!

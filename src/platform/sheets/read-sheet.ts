@@ -14,7 +14,3 @@ export async function readSheets(bytes: Uint8Array, {rows = limits.rows}: {rows?
     most: {...limits, rows: Math.min(rows, limits.rows)},
   })
 }
-
-/** The first visible sheet. */
-export const readSheet = async (bytes: Uint8Array, _known?: {headings?: readonly string[]}): Promise<Sheet> =>
-  (await readSheets(bytes)).find(({hidden}) => !hidden)!

@@ -1,9 +1,9 @@
 import {read} from '@e965/xlsx'
 import test from 'ava'
 import * as fc from 'fast-check'
-import {parseSheet} from '../../../src/platform/sheets/parse-sheet.ts'
 import {workbookPieces, writeWorkbook} from '../../../src/platform/sheets/write-workbook.ts'
 import {columnName} from '../../../src/platform/sheets/written-cell.ts'
+import {parseSheet} from '../../support/sheet.ts'
 
 test('texts, numbers and days come back as they were written', async (t) => {
   const text = fc

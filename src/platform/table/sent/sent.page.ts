@@ -88,6 +88,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?:
     summary: t('table.columns', {read: columns.filter(({answer}) => answer !== 'unread').length, all: columns.length}),
     unfolded:
       may && ((isFirstLook && !columns.every(isPlain)) || Object.keys(draft).length > 0 || sent.location === null),
+    confirms: sent.location === null && openQuestions(sent.reading).length + problems.length === 0,
     submit: t(sent.location === null ? 'table.goOn' : 'table.readAgain'),
     remarks: remarksCallout(remarks, t),
     problems: callout(

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {exportOfficials, importOfficials} from '../../../../src/personnel/index.ts'
-import {parseSheet} from '../../../../src/platform/sheets/parse-sheet.ts'
 import {testDay, testParts} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {person as account} from '../../../support/people.ts'
 import {fileOf, office, person} from '../../../support/personnel-file.ts'
 import {province} from '../../../support/province.ts'
+import {parseSheet} from '../../../support/sheet.ts'
 
 test('what is exported and imported again changes nothing', async (t) => {
   const parts = await testParts(t)

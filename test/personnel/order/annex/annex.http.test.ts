@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import {openNationalId} from '../../../../src/personnel/official/official-row.ts'
 import {type AnnexField, annexHeadings} from '../../../../src/personnel/order/annex/annex.ts'
 import {textOf} from '../../../../src/platform/sheets/cell.ts'
-import {parseSheet} from '../../../../src/platform/sheets/parse-sheet.ts'
 import {writeWorkbook} from '../../../../src/platform/sheets/write-workbook.ts'
 import {serve, testParts} from '../../../support/app.ts'
 import {officialIn} from '../../../support/official-form.ts'
 import {person} from '../../../support/people.ts'
 import {office} from '../../../support/personnel-file.ts'
 import {province} from '../../../support/province.ts'
+import {parseSheet} from '../../../support/sheet.ts'
 
 type Row = Partial<Record<AnnexField, string | number>>
 

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {textOf} from '../../../../src/platform/sheets/cell.ts'
-import {parseSheet} from '../../../../src/platform/sheets/parse-sheet.ts'
 import {serve, testParts} from '../../../support/app.ts'
 import {officialIn} from '../../../support/official-form.ts'
 import {person} from '../../../support/people.ts'
 import {office} from '../../../support/personnel-file.ts'
 import {province} from '../../../support/province.ts'
+import {parseSheet} from '../../../support/sheet.ts'
 
 const paper = {
   issuer: 'กรมบัญชีกลาง',
