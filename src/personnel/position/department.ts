@@ -14,5 +14,6 @@ export function departmentsOf(units: readonly Unit[]): Map<string, string> {
     if (unit.kind === 'province' || unit.kind === 'provincial-office') return 'province'
     return `${unit.ministry} ${unit.name.replace('ที่ว่าการ', 'ที่ทำการปกครอง').replace(/\s*(จังหวัด|อำเภอ).*/, '')}`
   }
-  return new Map(units.map((unit) => [unit.id, keyOf(unit)]))
+  // short, because an import keeps one with each of its rows
+  return new Map([...Map.groupBy(units, keyOf).values()].flatMap((some, at) => some.map(({id}) => [id, String(at)])))
 }

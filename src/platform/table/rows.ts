@@ -32,10 +32,12 @@ export function rowReader(part: Part, columns: readonly Column[], days: Readonly
   const readers = columns
     .filter(({gives, field}) => !gives || part.given.has(field))
     .map((column) => ({column, read: valueReader(column, days.get(column.field), asking)}))
-  const writtenOf = cellsByField(part, columns, asking)
+  // copies of one object take far less memory than objects that grow field by field
+  const blank = Object.fromEntries(part.matched.flatMap(({column}) => (column ? [[column.field, '']] : [])))
+  const writtenOf = cellsByField(part, columns, blank, asking)
   return (record: TableRecord): TableRow | null => {
     const written = writtenOf(record)
-    const row: TableRow = {place: placeOf(part.sheetAt, record.row.row), values: {}, written, problems: none}
+    const row: TableRow = {place: placeOf(part.sheetAt, record.row.row), values: {...blank}, written, problems: none}
     const earlier = (field: string) => row.values[field] || (isNothing(cleanCell(written[field])) ? '' : null)
     for (const {column, read} of readers) {
       const {field, within} = column
@@ -60,7 +62,7 @@ function refuse(row: TableRow, {field, heading}: Column, {problem, hint, alone}:
 }
 
 /** The cells of a record by field: its own, those taken apart, and those that stand above it. */
-function cellsByField({matched, whole}: Part, columns: readonly Column[], asking: Asking) {
+function cellsByField({matched, whole}: Part, columns: readonly Column[], blank: object, asking: Asking) {
   const own = matched.flatMap(({column, places}) => (column ? [{field: column.field, places}] : []))
   const splitting = columns.filter(({split}) => split)
   const between = columns.filter((column) => column.between)
@@ -71,7 +73,7 @@ function cellsByField({matched, whole}: Part, columns: readonly Column[], asking
     return asking.ask({...asked, choices: () => ways('asAbove', 'notAbove')}) === 'asAbove' ? above[field] : null
   }
   return ({cells, carried}: TableRecord): TableRow['written'] => {
-    const written: TableRow['written'] = {}
+    const written: TableRow['written'] = {...blank}
     for (const {field, places} of own) written[field] = cellAt(cells, places)
     for (const {field, needed} of between)
       if (field in carried && (needed ? isEmpty(written[field]) : !(field in written))) written[field] = carried[field]
