@@ -30,9 +30,11 @@ export function transferOf(line: OrderLineTable, move: Move): Transfer | null {
       ? {to: within, leavesPost: false, open: []}
       : null
   }
-  if (was.ministry === null && asked.every((name) => was[name] === null && to[name] === null)) return null
   // a numbered post stays with its department
-  const leavesPost = line.action === 'transfer' && line.toPositionNumber === null && was.department !== null
+  const isOther = was.department !== null || move.ministries.from !== move.ministries.to
+  const leavesPost = line.action === 'transfer' && line.toPositionNumber === null && isOther
+  if (!leavesPost && was.ministry === null && asked.every((name) => was[name] === null && to[name] === null))
+    return null
   return {to, leavesPost, open: asked.filter((name) => was[name] !== null && to[name] === null)}
 }
 

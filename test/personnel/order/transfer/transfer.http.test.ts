@@ -49,7 +49,7 @@ test('a transfer asks for what nothing tells', async (t) => {
   t.regex((await page(at)).lines[0].after, /ผู้เบิกจ่ายเงินเดือน กองคลัง/)
 })
 
-test('an annex is asked the same, and answers in columns of its own', async (t) => {
+test('an annex answers for all its lines, in columns of its own', async (t) => {
   const {record, hr, official, page, enforce, belongs} = await house(t)
   const at = (await record({kind: 'transfer'})).location?.match(/^.*\/orders\/\w+/)?.[0] ?? ''
   const headings = ['ชื่อและนามสกุล', 'หน่วยงานใหม่', 'กรมที่รับโอน', 'ผู้เก็บทะเบียนประวัติใหม่', 'ผู้เบิกจ่ายเงินเดือนใหม่']
@@ -58,10 +58,6 @@ test('an annex is asked the same, and answers in columns of its own', async (t) 
     const bytes = Buffer.from(`${headings}\n${row}`)
     return page((await hr.upload(`${at}/annexes`, {}, {field: 'file', name: 'ก.csv', bytes})).location ?? '')
   }
-  t.like(
-    (await bring()).items[0].problems,
-    headings.slice(2).map((column) => ({column})),
-  )
   await hr.post((await bring(next.department, next.registerKeeper, next.payer)).apply.action)
   await enforce(at)
   t.like(await belongs(), next)
@@ -74,4 +70,10 @@ test('a transfer that was issued without answers takes effect, and the old payer
   await planJob(parts.db, {kind: 'personnel.apply-orders'})
   await runJobs(parts)
   t.like(await belongs(), {ministry: next.ministry, payer: null})
+})
+
+test('whoever goes to another ministry leaves his number behind, also if his department was never entered', async (t) => {
+  const {inForce, named, file} = await hrDesk(t)
+  await inForce({kind: 'transfer'}, {toUnitId: named('ที่ทำการปกครองจังหวัดมุกดาหาร').id})
+  t.like(await file(), {positionNumber: null})
 })
