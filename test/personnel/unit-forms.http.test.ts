@@ -29,6 +29,20 @@ for (const name of [
     )
   })
 
+once('an office in its everyday writing is the one that the register has', async (t) => {
+  const {parts, upload} = await sendingOffice(t, 'administrator')
+  const rows = ['สนง.คลังจังหวัดมุกดาหาร', 'สำนักงานคลังจังหวัด'].map((name) => [
+    name,
+    null,
+    'จังหวัดมุกดาหาร',
+    null,
+    'กระทรวงการคลัง',
+    'agency',
+  ])
+  t.is((await upload(address, fileIn({...(await control()), rows}))).location, list)
+  t.is((await allUnits(parts.db)).length, 51)
+})
+
 once('the example gives the same units in every layout and in their mixtures', async (t) => {
   const {parts, upload, page, answer, download} = await sendingOffice(t, 'administrator')
   const clean = await download(`${address}/example.csv`)

@@ -11,6 +11,7 @@ import {refuseUnread, tableIn} from '../../platform/table/sent/sent.actions.ts'
 import type {Intake} from '../../platform/table/sent/sent.intake.ts'
 import {answeredBy, toldQuestions} from '../../platform/table/told-questions.ts'
 import {type Caller, inWork, type Work} from '../../platform/work.ts'
+import {unitLookup} from '../workbook/unit-lookup.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
 import {placeProblems, type Unit, unitsAddress} from './unit.ts'
 import {unlessAbbreviationTaken} from './unit-change.actions.ts'
@@ -75,17 +76,19 @@ export async function seedUnits(work: Work, lines: readonly UnitLine[]): Promise
   return {added: added.length, known: lines.length - added.length}
 }
 
-/** Matches each line to an existing unit by name and parent, because a name is unique under its parent. */
+/** Matches each line to an existing unit by its parent and any writing of its name: a name is unique under its parent. */
 function planUnits(known: readonly Unit[], lines: readonly UnitLine[]) {
   const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${bare(unit.name)}`, unit]))
   // names that other lines refer to are unique in the table
   const named = new Map<string, Unit>()
+  const lookup = unitLookup(known.filter(({closedOn}) => closedOn === null))
   const inRegister = registered(known)
   const unitCalled = (name: string) => named.get(bare(name)) ?? inRegister(name)[0]
   const added: {line: UnitLine; unit: Unit}[] = []
   for (const line of lines) {
     const parent = line.parent === null ? null : (unitCalled(line.parent) ?? null)
-    const found = byPlace.get(`${parent?.id ?? null} ${bare(line.name)}`)
+    const called = lookup.named(line.name).find(({parentId, kind}) => parentId === parent?.id && kind === line.kind)
+    const found = byPlace.get(`${parent?.id ?? null} ${bare(line.name)}`) ?? known.find(({id}) => id === called?.id)
     const unit = found ?? newUnit(line, parent)
     named.set(bare(line.name), unit)
     if (!found) added.push({line, unit})
