@@ -64,10 +64,10 @@ test('an official asks for another value of an entry; HR finds it filled in, and
   t.is((await hr.post(request.ways.correction, filled)).status, 303)
 
   t.is((await owner.getJson(`${base}/entries/education`)).json().items[0].values.major, 'กฎหมายมหาชน')
+  for (const address of ['/', base]) t.true((await owner.get(address)).text.includes('คำขอของท่าน'), address)
   const mine = (await owner.getJson(`${base}/owner`)).json().requests[0]
   t.is(mine.state.label, 'แก้ไขแล้ว')
   t.is(mine.answer, 'แก้ไขตามคำขอของเจ้าของแฟ้ม')
-  for (const address of ['/', base]) t.true((await owner.get(address)).text.includes('คำขอของท่าน'), address)
   t.deepEqual(await htmlProblems((await owner.get(base)).text), [])
 })
 

@@ -123,3 +123,16 @@ test('whoever has another duty now no longer reaches the tables he sent', async 
     can(caller.ability, 'read', 'SentTable', {area, accountId, unitId: id('หน่วยงานตรวจสอบภายใน')})
   t.deepEqual(['audit', 'personnel'].map(reads), [true, false])
 })
+
+test('a declared column that is left unread in one file is read in the next, and can be taken back', async (t) => {
+  const {page, send, hr} = await desk(t)
+  const bytes = await fileOf([person(1)])
+  const sent = await send(hr, bytes)
+  const birth = ({reading}: typeof sent): Seen => ({reading: {...reading, questions: [reading.columns[4]]}})
+  await answer(hr, birth(sent), 'unread')
+  const lacking = await page(hr, sent.href)
+  t.deepEqual([lacking.counts.read, (await send(hr, bytes)).counts.read], [0, 1])
+  await answer(hr, birth(lacking), 'birthDate')
+  t.is((await page(hr, sent.href)).counts.read, 1)
+  t.deepEqual((await page(hr, '/settings/words')).items, [])
+})

@@ -86,7 +86,7 @@ test('a seconded holder keeps his post and shares none with his hosts; under ano
   const {post, warnings, links} = await register(t)
   const id = await post(office, '5')
   await warnings([row(1, office, '5'), row(2, treasury, '5')])
-  t.is(await warnings([row(1, treasury, '005', {status: 'ช่วยราชการ'})]), '')
+  t.is(await warnings([row(1, treasury, '๕', {status: 'ช่วยราชการ'})]), '')
   t.deepEqual(await links(), [id, null])
   t.regex(await warnings([row(1, office, '5', {positionTitle: 'นิติกร'})]), /นักจัดการงานทั่วไป/)
   t.deepEqual(await links(), [null, null])

@@ -54,6 +54,7 @@ export type ImportSeen = {
 export function importPage(seen: ImportSeen) {
   const {row, fileName, job, t} = seen
   const underWay = isUnderWay(job)
+  const waits = row.state === 'unreadable' && seen.unanswered > 0
   const here = importAddress(row.id)
   return {
     title: fileName,
@@ -64,8 +65,9 @@ export function importPage(seen: ImportSeen) {
     id: row.id,
     href: here,
     version: row.version,
-    state: stateBadge(row.state, t),
-    sentence: leadOf(row, underWay, t),
+    state: {...stateBadge(row.state, t), ...(waits && {label: t('import.state.asking')})},
+    sentence: waits ? t('table.sent.look') : leadOf(row, underWay, t),
+    outcomes: row.state === 'previewed' ? t('import.page.outcomes', countsOf(row)) : null,
     counts: countsOf(row),
     underWay,
     progress: underWay && job ? progressOf(job, t) : null,

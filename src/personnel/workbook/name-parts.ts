@@ -23,12 +23,23 @@ export function titleAndName(name: string, own: string | undefined): {title?: st
   return split ?? (other ? {title: other.trim(), rest: name.slice(taken.length)} : {rest: name})
 }
 
-/** The first word is the first name: a surname may have several, such as `ณ อยุธยา`. */
+const beginsPost = /^(?:นัก|เจ้าพนักงาน|เจ้าหน้าที่|นายช่าง|พนักงาน|นิติกร|พยาบาล|เภสัชกร|หัวหน้า|ผู้อำนวยการ)/
+
+/** The first word is the first name. A surname may have several, such as `ณ อยุธยา`; it ends at a note or a post. */
 export function nameParts(text: string, title: string | undefined) {
   const {name, ...id} = nameAndId(text)
   const {rest, ...titled} = titleAndName(name, title)
-  const [firstName = '', ...surname] = rest.split(' ')
-  return {...id, ...titled, firstName, ...(surname.length > 0 && {surname: surname.join(' ')})}
+  const [firstName = '', ...words] = rest.replace(/(?<=\S)[(*]/, ' $&').split(' ')
+  const lines = text
+    .split(/[\r\n]+/)
+    .slice(1)
+    .map(cleanText)
+  const beginsLine = (at: number) =>
+    ![words[at - 1], words[at]].includes('ณ') && lines.some((line) => line.split(' ')[0] === words[at])
+  const end = words.findIndex((word, at) => at > 0 && (/^[(*/]/.test(word) || beginsPost.test(word) || beginsLine(at)))
+  const after = end < 0 ? '' : words.splice(end).join(' ').replace(/^\/ ?/, '')
+  const more = after === '' ? {} : beginsPost.test(after) ? {positionTitle: after} : {besideName: after}
+  return {...id, ...titled, firstName, ...(words.length > 0 && {surname: words.join(' ')}), ...more}
 }
 
 export const isWholeName = (text: string): boolean => splitTitle(text)?.rest.includes(' ') ?? false

@@ -9,7 +9,8 @@ import {kindWords, levelOffTitle, levelWords, mayHaveLevel, statusWords, typeWor
 import type {Unit} from './unit-lookup.ts'
 import {unitWords} from './unit-words.ts'
 
-export type TableField = ColumnField | 'wholeName'
+/** `besideName` is no column: what stood after a name in its cell. */
+export type TableField = ColumnField | 'wholeName' | 'besideName'
 
 const day = '(?:วัน|วันที่|วดป|วันเดือนปี)?(?:ที่)?'
 
@@ -25,7 +26,7 @@ export const everydayHeadings = {
   firstName: ['ชื่อตัว', 'ชื่อจริง', 'first name', 'given name', 'name'],
   surname: ['สกุล', 'ชื่อสกุล', 'last name', 'surname', 'family name'],
   wholeName: [
-    /^(?:ยศ|คำนำหน้า)?ชื่อ(?:ตัว)?(?:และ)?(?:นาม|ชื่อ)?สกุล(?:เลข\S*ประชาชน|ผู้\S*ตำแหน่ง)?$/,
+    /^(?:ยศ|คำนำหน้า)?ชื่อ(?:ตัว)?(?:และ)?(?:นาม|ชื่อ)?สกุล(?:เลข\S*ประชาชน|(?:ผู้\S*)?ตำแหน่ง)?$/,
     'รายชื่อ',
     /^(?:ชื่อ)?ผู้(?:ครอง|ดำรง)ตำแหน่ง$/,
     'full name',
@@ -44,12 +45,14 @@ export const everydayHeadings = {
     'ประเภท',
     'personnel type',
     'staff type',
+    'employee type',
   ],
   positionNumber: ['ตำแหน่งเลขที่', 'เลขตำแหน่ง', 'เลขประจำตำแหน่ง', 'เลขที่อัตรา', /^pos(?:ition|t)(?:no|number)$/],
   positionTitle: [
     'ชื่อตำแหน่ง',
     /^(?:ชื่อ)?ตำแหน่ง(?:ใน|ทาง)?สายงาน$/,
     'ตำแหน่งปัจจุบัน',
+    'ตำแหน่ง ชื่อ',
     /^ตำแหน่ง(?:และ)?ระดับ$/,
     'position',
     'job title',
@@ -62,6 +65,7 @@ export const everydayHeadings = {
     'ส่วนราชการ',
     'สังกัด',
     'ต้นสังกัด',
+    'สำนัก/กอง',
     'สำนักงาน',
     'office',
     'agency',
@@ -72,14 +76,14 @@ export const everydayHeadings = {
   positionSince: [new RegExp(`^${day}(?:ดำรง|เข้าสู่|เข้ารับ)ตำแหน่ง(?:ปัจจุบัน)?(?:เมื่อ|ตั้งแต่)?$`)],
   education: ['วุฒิการศึกษาสูงสุด', 'วุฒิ', 'คุณวุฒิ', 'การศึกษา', 'ระดับการศึกษา', 'education'],
   phone: [
-    /^(?:เบอร์|หมายเลข)?โทร(?:ศัพท์)?(?:ติดต่อ)?$/,
+    /^(?:เบอร์|หมายเลข)?โทร(?:ศัพท์)?(?:(?:ที่)?ติดต่อ(?:ได้)?)?$/,
     /^(?:เบอร์|หมายเลข)?(?:โทรศัพท์)?มือถือ$/,
     'เบอร์ติดต่อ',
     /^(?:tel|(?:tele)?phone|mobile)$/,
   ],
   email: ['อีเมล์', 'อีเมลล์', 'e-mail', 'e-mail address', 'ที่อยู่อีเมล'],
   status: ['สถานะการปฏิบัติงาน', 'สถานะการปฏิบัติราชการ', 'สถานะปัจจุบัน', 'สถานภาพ', 'status'],
-} satisfies Record<TableField, Column['also']>
+} satisfies Record<ColumnField | 'wholeName', Column['also']>
 
 type Split = NonNullable<Column<TableField>['split']>
 

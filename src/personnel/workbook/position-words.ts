@@ -34,6 +34,9 @@ const notKept = /^\d*(?:พนักงานกระทรวงสาธา�
 
 export const kindWords: Words = {
   ...kinds,
+  // a list of civil servants often holds the others too
+  inTitle: (title) =>
+    /ข้าราชการ|ชั่วคราว|จ้างเหมา/.test(title) ? [] : personnelTypes.filter((kind) => title.includes(kind)),
   read: (value, within): string | Unknown =>
     notKept.test(wordKey(value))
       ? {problem: message('personnelType.notKept', {value}), hint: message('personnelType.nothingToDo'), alone: true}
@@ -60,7 +63,7 @@ export const levelWords: Words = {
 
 const written = [...levelsOf.วิชาการ, ...levelsOf.ทั่วไป].join('|')
 const levelAtEnd = new RegExp(
-  `^(.{4,}?)(?<!ห้อง|ศูนย์|ฝ่าย|หน่วย|ผู้)(?: ?\\(?(?:ระดับ ?)?(${written})|(?: \\(?|\\()((?:[ปช][กงพช]|อว)\\.?|[KO]\\d|(?:ประเภท)?(?:อำนวยการ|บริหาร) ?(?:ระดับ)?(?:ต้น|สูง)))\\)?$`,
+  `^(.{4,}?)(?<!ห้อง|ศูนย์|ฝ่าย|หน่วย|ผู้)(?:[ /,–-]*\\(?(?:ระดับ ?)?(${written})|(?:[ /,–-]+\\(?|\\()((?:[ปช][กงพช]|อว)\\.?|[KO]\\d|(?:ประเภท)?(?:อำนวยการ|บริหาร) ?(?:ระดับ)?(?:ต้น|สูง)))\\)?( \\([^()]*\\))?$`,
 )
 
 const keptTitles = keptFor<RegExp, {title: string; level: string} | null>(500)
@@ -68,8 +71,8 @@ const keptTitles = keptFor<RegExp, {title: string; level: string} | null>(500)
 /** `เจ้าพนักงานธุรการชำนาญงาน` as orders write it, taken apart; null where no level ends the title. */
 export const titleAndLevel = (text: string) =>
   keptTitles(levelAtEnd, text, () => {
-    const [, title, word, short] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
-    return title ? {title, level: word ?? short ?? ''} : null
+    const [, title, word, short, aside = ''] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
+    return title ? {title: title + aside, level: word ?? short ?? ''} : null
   })
 
 /** The same, unless the level's `own` cell says otherwise: then the title stays whole. */

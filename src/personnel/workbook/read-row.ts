@@ -27,7 +27,7 @@ const placeOfColumn = ({column}: CellProblem) => columns.findIndex(({heading}) =
 export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) {
   const groups = new Set(units.filter(isGroup).map(({id}) => id))
   const presentIn = presentFields()
-  return (row: TableRow<ColumnField>): RowOutcome => {
+  return (row: TableRow<ColumnField | 'besideName'>): RowOutcome => {
     const cells = rowCells(row)
     const {cell, take, has, problems, warnings} = cells
     if (row.alone) return {read: null, problems, warnings}
@@ -46,6 +46,7 @@ export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) 
     warnAboveCeiling(official, today, cells)
     const inTitle = official.positionLevel && titleAndLevel(official.positionTitle ?? '')
     if (inTitle) cells.warn('positionTitle', message('positionTitle.otherLevel', {level: inTitle.level}))
+    if (row.written.besideName) cells.warn('surname', message('surname.beside', {text: String(row.written.besideName)}))
     const present = presentIn((field) => has(field) || (field === 'positionType' && position.typeFromLevel))
     const groupOpen = !has('group') && !groups.has(official.unitId)
     return {read: {row: row.place, official, present, groupOpen, unfilled: position.unfilled}, problems, warnings}

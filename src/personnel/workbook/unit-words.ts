@@ -67,7 +67,7 @@ export function unitWords(units: readonly Unit[]): {unit: Words; group: Words} {
     const within = lookup.byId.get(unitId ?? '')
     // where the office is not known, its group is not judged
     if (!within) return ''
-    if (lookup.named(value).includes(within)) return within.id
+    if (value === 'ไม่มี' || lookup.named(value).includes(within)) return within.id
     const isWithin = (unit: Unit) => isGroup(unit) && lookup.above(unit).includes(within)
     const own = (named.length > 0 ? named : lookup.named(`กลุ่ม${value}`)).filter(isWithin)
     const open = own.filter(({barred}) => !barred)
@@ -82,7 +82,10 @@ export function unitWords(units: readonly Unit[]): {unit: Words; group: Words} {
   }
 
   function officesIn(line: string): string[] {
-    const text = bareLine(line)
+    // who made a table, or who gets it, is not whose it is
+    const text = bareLine(
+      line.replace(/(?:โดย|เรียน|เสนอ(?:ต่อ)?|(?<!ขน)ส่ง(?:ให้|ถึง|ที่)?)[ :]*(?=สำนัก|สน[งจ]|ที่ทำการ|กลุ่ม).*/, ''),
+    )
     const isOffice = (unit: Unit) => !isGroup(unit) && unit.parentId !== null
     const byWord = () => text.split(' ').flatMap((word) => lookup.named(word))
     const ways = [lookup.named(text), lookup.abbreviated(text), lookup.mentioned(text), byWord()]

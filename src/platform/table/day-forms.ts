@@ -5,7 +5,7 @@ import {addYears, type Day} from '../thai/day.ts'
 import {type Asking, said, ways} from './asking.ts'
 import {type DayForm, dayIn, type Oddity, oddityOf, orderShown} from './days.ts'
 import type {Column} from './form.ts'
-import {cleanCell, isEmpty} from './texts.ts'
+import {cleanCell, isEmpty, wordKey} from './texts.ts'
 
 /** The cells of a column of days, one for each record. */
 export type DayColumn = {column: Column; cells: readonly Cell[]}
@@ -15,7 +15,7 @@ type Place = {
   name: string
   from1904: boolean
   today: Day
-  /** Another sheet has the month first. */
+  /** Another sheet, or a column that is not read, has the month first. */
   monthFirstElsewhere: boolean
 }
 
@@ -77,6 +77,7 @@ export function settleDays(given: readonly (DayColumn & {proofs: Proofs})[], pla
         orderOf(each, all, place),
       )
   }
+  const wasSwapped = all.some((each) => each.proofs.dayFirst.length > 0 && mayBeSwapped(each))
   for (const each of all) {
     const suits = (rows: number[], form: Partial<DayForm>) => fitting(rows, all, form, place.today)
     const odd = oddRows(each)
@@ -90,7 +91,7 @@ export function settleDays(given: readonly (DayColumn & {proofs: Proofs})[], pla
       const areDays = isUsual(odd.serial) && suits(odd.serial, {}) >= most
       each.form.serial = ask(each, 'serial', ['days', 'noDays'], cellsOf('serial'), areDays ? 'days' : null)
     }
-    const doubt = doubtOfDateCells(each, (dateCells) => suits(odd.dateCell, {dateCells}), cellsOf('dateCell'))
+    const doubt = wasSwapped && mayBeSwapped(each) ? 'swapped' : eraDoubted(odd.dateCell, suits)
     if (doubt) each.form.dateCells = ask(each, doubt, [doubt, 'asShown'], cellsOf('dateCell'), null)
   }
   return new Map(all.map(({column, form}) => [column.field, form]))
@@ -102,6 +103,10 @@ function orderOf({proofs}: Settling, all: readonly Settling[], {monthFirstElsewh
   if (own !== undefined) return own
   const others = new Set(all.map((each) => orderProven(each.proofs)).filter((order) => order !== undefined))
   if (others.size === 0) return monthFirstElsewhere ? null : 'dayFirst'
+  // American settings write Christian years: one Buddhist day with the month first may be a slip
+  const [only, second] = all.flatMap((each) => each.proofs.monthFirst)
+  if (others.has('monthFirst') && second === undefined && /2[45]\d\d/.test(wordKey(cleanCell(only)).slice(-4)))
+    return null
   return others.size === 1 ? ([...others][0] ?? null) : null
 }
 
@@ -135,13 +140,16 @@ function fitting(rows: readonly number[], all: readonly Settling[], way: Partial
   return likely.length / some.length
 }
 
-/**
- * A spreadsheet with American settings makes 3 May of a typed `5/3/1990` and leaves `25/7/1984` as text; of `1/10/55` it
- * makes a day in 1955.
- */
-function doubtOfDateCells({proofs}: Settling, suits: (way: string) => number, cells: readonly Cell[]): string | null {
-  if (cells.length < 2) return null
-  const mayBeSwapped = (cell: Cell) => isDateCell(cell) && cell.date.slice(8) <= '12'
-  if (proofs.dayFirst.length > 0 && proofs.either.length === 0 && cells.every(mayBeSwapped)) return 'swapped'
-  return suits('asShown') <= 1 - most && suits('typedBuddhist') >= most ? 'typedBuddhist' : null
+/** A spreadsheet with American settings makes 3 May of a typed `5/3/1990`, and leaves `25/7/1984` as text. */
+function mayBeSwapped({proofs, cells}: Settling): boolean {
+  const dates = proofs.either.length === 0 ? cells.filter(isDateCell) : []
+  return dates.length > 1 && dates.every(({date}) => date.slice(8) <= '12')
 }
+
+/** Of `1/10/55` it makes a day in 1955. */
+const eraDoubted = (rows: number[], suits: (rows: number[], way: Partial<DayForm>) => number) =>
+  rows.length > 1 &&
+  suits(rows, {dateCells: 'asShown'}) <= 1 - most &&
+  suits(rows, {dateCells: 'typedBuddhist'}) >= most
+    ? 'typedBuddhist'
+    : null

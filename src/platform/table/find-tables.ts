@@ -105,7 +105,7 @@ function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted:
   const {rows} = sheet
   const own = rows.slice(from, to)
   const isValue = (cell: Cell) =>
-    typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || Number(cell) > 100
+    typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || (typeof cell === 'number' && cell > 100)
   for (let at = to; at < rows.length; at += 1) {
     const row = rows[at]!
     if (row.cells.length < 2 || row.cells.some(isValue) || own.some((each) => isSameRow(each, row))) continue

@@ -37,6 +37,8 @@ export type Words = {
   read(text: string, within: string | null): string | Unknown
   /** The words that a title, a sheet's name or a line between rows mentions, each as a cell would have it. */
   inLine?(text: string): readonly string[]
+  /** The same for a title or a sheet's name alone, where the column is not needed and the table lacks it. */
+  inTitle?(text: string): readonly string[]
 }
 
 export type Column<F extends string = string> = {

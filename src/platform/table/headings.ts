@@ -27,6 +27,7 @@ export type Meaning = {column: Column; rank: number}
 /** The answer for a column that is not to be read. */
 export const unread = 'unread'
 const answeredRank = -1
+const asideRank = 200
 /** Ranks below this belong to declared headings, the others to everyday ones. */
 export const everydayRank = 10
 /** From this rank on, somebody has to confirm a meaning. */
@@ -34,7 +35,7 @@ export const vagueRank = 10_000
 
 /** Marks the value of another time or person. */
 export const ofAnother = /เดิม|เก่า|ใหม่|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ|หมายเหตุ|เหตุผล|reason|remark/
-const former = /เดิม|เก่า|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ/
+const former = /เล่น|เดิม|เก่า|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ/
 /** Beneath a heading these say only how its values are written. */
 const measure = /^(?:ว|วัน|วันที่|วดป|วันเดือนปี|บาท|ร้อยละ|พศ|13หลัก)$/
 const notBaht = /(?:พัน|หมื่น|แสน|ล้าน)บาท|ร้อยละ|%|million|thousand/i
@@ -42,7 +43,7 @@ const restOfDay = /^(?:ด|ป|(?:เดือน|ปี|พศ|คศ|month|yea
 const longest = 200
 
 const unnumbered = (text: string) => text.replace(/^\(?[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2})*[.)]? ?(?=\p{L})/u, '')
-const unbracketed = (text: string) => text.replace(/\([^()]*\)|（[^（）]*）|\[[^[\]]*\]/g, '')
+const unbracketed = (text: string) => text.replace(/\([^()]*\)|（[^（）]*）|\[[^[\]]*\]| เช่น.*/g, '')
 
 export type HeadingReader = ReturnType<typeof headingReader>
 
@@ -63,10 +64,12 @@ export function headingReader({name, columns}: TableForm, answers: Answers) {
   function meaningsOf(texts: readonly string[], id: string): Meaning[] {
     const answered = columns.find(({field, heading}) => answers[id] === field || answers[id] === heading)
     if (answered) return [{column: answered, rank: answeredRank}]
+    // `หน่วยงาน (ที่ไปช่วยราชการ)` yields to any heading that means the same without more words
+    const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join('')) ? asideRank : 0
     return [...new Set(keysOf(texts))].filter(Boolean).flatMap((key, worse) =>
       [...(byKey.get(key) ?? []), ...patterns.filter((each) => (each.name as RegExp).test(key))]
         .filter(({column}) => column.kind !== 'money' || !notBaht.test(texts.join()))
-        .map(({column, rank}) => ({column, rank: rank + worse}))
+        .map(({column, rank}) => ({column, rank: rank + worse + (worse > 0 ? aside : 0)}))
         .sort((one, other) => one.rank - other.rank),
     )
   }

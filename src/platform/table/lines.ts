@@ -22,6 +22,12 @@ export type Layout = {
   listWidth: number | null
   /** Only the title or lines between tell a needed value, so that none of these lines may be missed. */
   needsLines: boolean
+  /** Whether one of a row's first cells is exactly such a value. */
+  namesOffice(row: Row): boolean
+  /** Columns of free text, which may go on in the row beneath. */
+  flowing: readonly number[]
+  /** All that have a meaning. */
+  read: readonly number[]
   /** Whether a text alone in its row is plainly no record: it is merged across the table, or names an office. */
   standsApart(row: Row, text: string): boolean
 }
@@ -47,9 +53,11 @@ export function isNumbering(row: Row, head: Row | undefined): boolean {
 const total =
   /^(?:(?:ยอด|น้ำหนัก|จำนวน|ผล)?รวม(?:ทั้งสิ้น|ทั้งหมด|ยอด|จำนวน|เป็นเงิน|เงิน|น้ำหนัก|คะแนน)*|ยอดยก(?:ไป|มา)|(?:grand |sub ?)?total|sum)(?![\p{L}\p{M}])/iu
 const note =
-  /^(?:[*(.…_#]|หมายเหตุ|ลงชื่อ|ผู้(?:จัดทำ|รับรอง|รายงาน|ตรวจ|บันทึก)|(?:ขอ)?รับรอง|ตรวจ(?:แล้ว|ถูก)|(?:ข้อมูล ?)?ณ วันที่|ที่มา|พิมพ์(?:เมื่อ|วันที่)|(?:หน้า|แผ่น|มิติ|ด้าน|วัน)(?:ที่)? ?[\d๐-๙.]|- ?[\d๐-๙]+ ?-$|(?:notes?|source|page|generated)\b)/i
+  /^(?:[*.…_#]|\((?![\d๐-๙]+\))|สรุป(?: |$|จำนวน|ยอด)|หมายเหตุ|ลงชื่อ|ผู้(?:จัดทำ|รับรอง|รายงาน|ตรวจ|บันทึก|ประสาน)|(?:ขอ)?รับรอง|ตรวจ(?:แล้ว|ถูก)|(?:ข้อมูล ?)?ณ วันที่|ที่มา|พิมพ์(?:เมื่อ|วันที่)|(?:หน้า|แผ่น|มิติ|ด้าน|วัน)(?:ที่)? ?[\d๐-๙.]|- ?[\d๐-๙]+ ?-$|(?:notes?|source|page|generated)\b)/i
 const signer = /^(?:ตำแหน่ง(?!ประเภท)|หัวหน้า|ผู้|นัก|เจ้า|รักษา|ปฏิบัติ|นาย|นาง)/
-const vacant = /^[-–( ]*(?:ตำแหน่ง|อัตรา)? ?ว่าง(?:[-–() ]|เดิม|$)/
+const vacant =
+  /^[-–( ]*(?:ตำแหน่ง|อัตรา)? ?(?:ว่าง(?:[-–() ]|เดิม|(?:ไม่)?มีเงิน|$)|(?:อยู่ระหว่าง|รอ)(?:การ)?(?:สรรหา|บรรจุ|แต่งตั้ง))/
+const subtotal = /^รวม(?:สำนัก|ที่ทำการ|กลุ่ม|ฝ่าย|หน่วย|งบ|มิติ|ด้าน|ข้าราชการ|พนักงาน|ลูกจ้าง|บุคลากร|อัตรา|ตำแหน่ง|โครงการ|ค่า)/
 const hasLetters = (text: string) => /\p{L}/u.test(text)
 const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|อัตรา|ราย(?:การ)?|ตำแหน่ง/g, ''))
 
@@ -59,6 +67,7 @@ const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|�
  */
 export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, noted: string | null): LineKind {
   const {cells} = row
+  if (cells[0] === 'ตัวอย่าง' && !layout.keys.includes(0)) return 'note'
   if (layout.people && layout.keys.some((at) => hasLongNumber(cells[at]))) return 'record'
   const texts = filledCells(row).map(cleanCell)
   if (layout.listWidth !== null) return kindInList(row, texts, layout, noted)
@@ -69,12 +78,28 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
   const words = texts.filter((text) => !isAmount(text))
   const [first = ''] = words
   const isWhole = filled === layout.needed.length
-  if (total.test(first) ? words.length <= 2 || !isWhole : /^รวม/.test(first) && words.length === 1 && !isWhole)
+  if (
+    total.test(first)
+      ? words.length <= 2 || !isWhole
+      : (layout.people || keys.length === 0 ? /^รวม/ : subtotal).test(first) && words.length === 1 && !isWhole
+  )
     return 'total'
   if (layout.people && (keys.length > 0 ? keys : texts).some((text) => vacant.test(text))) return 'vacant'
-  if (isWhole && texts.length > 2 && keys.length > 0) return 'record'
+  const isOffice = layout.people && layout.needsLines && layout.namesOffice(row)
+  if (isWhole && texts.length > 2 && keys.length > 0 && !isOffice) return 'record'
   if (keys.length === 0 && !layout.people && filled > layout.needed.length / 2) return 'record'
   return kindOfSparse(row, {texts, words, hasKey: keys.length > 0, isWhole}, layout, noted)
+}
+
+/** Whether a row may only go on with texts of the record right above it, which were too long for their cells. */
+export function mayContinue(row: Row, above: readonly Cell[], layout: Layout): boolean {
+  const isFilled = (at: number) => !isEmpty(row.cells[at])
+  const goesOn = (at: number) => layout.flowing.includes(at) && typeof above[at] === 'string'
+  if (layout.needed.every(isFilled) || layout.read.some((at) => isFilled(at) && !goesOn(at))) return false
+  const line = lineOf(row)
+  const isAside = /^\((?! ?(?:นาย|นาง|ลงชื่อ|\.))/.test(line)
+  if (!isAside && (note.test(line) || isFilled(above.findIndex((cell) => !isEmpty(cell))))) return false
+  return layout.read.some(isFilled) && !/^รวม|^\(?ว่าง/.test(line) && !total.test(line) && !layout.standsApart(row, line)
 }
 
 /** Any text may be an item of a list, so it takes a row shorter than the others to make a note of one. */
@@ -106,7 +131,13 @@ function kindOfSparse(row: Row, sparse: Sparse, layout: Layout, noted: string | 
   const holds = (places: readonly number[], what: RegExp) => places.some((at) => what.test(cleanCell(row.cells[at])))
   const isDescribed = holds(layout.details, /\p{L}/u)
   const nobody = layout.people && isDescribed && texts.length > 1 ? 'vacant' : 'note'
-  if (words.length > 1 && words.every((text) => note.test(text))) return 'note'
+  const isSigned = /^(?:ลงชื่อ|\( ?(?:ลงชื่อ|นาย|นาง|\.))/.test(noted ?? '')
+  if (layout.needsLines && !isSigned && !note.test(first.replace(/^[*( ]+/, '')) && layout.namesOffice(row))
+    return 'between'
+  if (words.length !== 1 && texts.every((text) => note.test(text))) return 'note'
+  const isOfFoot = layout.people && !isWhole && texts.length <= 5
+  if (isOfFoot && texts.length > 3 && (note.test(first) || (noted !== null && !words.some(splitTitle)))) return 'note'
+  if (isOfFoot && !layout.needsLines && texts.includes('คน')) return 'total'
   if (texts.length > 3 || row.cells.some(isBadCell)) return hasKey ? 'record' : nobody
   if (note.test(first) && !(isWhole && texts.length > 1 && layout.needed.length > 1)) return 'note'
   if (noted !== null && isOfSignature(sparse, noted)) return 'note'

@@ -27,13 +27,17 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const all = found.map((table): Part => {
     const matching = matchColumns(table, form, asking.answers)
     const missing = needed.filter(({field}) => !matching.given.has(field))
-    return {...table, ...matching, ...recordsOf(table, matching.matched, form), sheetAt: 0, whole: new Map(), missing}
+    return {...table, ...matching, records: [], leftOut: [], sheetAt: 0, whole: new Map(), missing}
   })
   const fewest = Math.min(...all.map(({missing}) => missing.length))
   const likely = all.filter(({missing}) => missing.length <= Math.max(fewest, needed.length / 3))
   const isSeveral = likely.some(({sheet}) => sheet !== likely[0]?.sheet)
   const wanted = likely.filter((part) => !isSeveral || isWanted(part, asking))
-  for (const part of wanted) part.missing = part.missing.filter((column) => !standsAbove(part, column, asking))
+  for (const part of wanted) {
+    Object.assign(part, recordsOf(part, part.matched, form, asking))
+    part.missing = part.missing.filter((column) => !standsAbove(part, column, asking))
+    heedTitles(part, form, asking)
+  }
   const parts = wanted.filter(({missing, doubled}) => missing.length + doubled.length === 0)
   const read = [...new Set(parts.map(({sheet}) => sheet))]
   for (const part of parts) part.sheetAt = read.indexOf(part.sheet)
@@ -43,9 +47,9 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   return {parts, sheets: read.map(({name}) => name), problems: isLacking ? lacksOf(wanted[0], needed) : []}
 }
 
-function isWanted({sheet: {name}, records}: Part, asking: Asking): boolean {
+function isWanted({sheet: {name}, rows}: Part, asking: Asking): boolean {
   const asked = {id: `sheet:${name}`, asks: said('ask.sheet', {name}), choices: () => ways('read', unread)}
-  return asking.ask(asked, records.length, 'read') === 'read'
+  return asking.ask(asked, rows.length, 'read') === 'read'
 }
 
 /** Whether lines between the rows, the title or somebody's answer give what no column does. */
@@ -74,6 +78,22 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
   part.whole.set(column.field, value)
   if (value === read) asking.remark(said('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
   return true
+}
+
+/** A title may name a word that holds for all rows, or say that amounts are not in baht. */
+function heedTitles({titles, sheet, given, records, matched}: Part, {columns}: TableForm, asking: Asking): void {
+  for (const column of columns.filter(({field, needed}) => !needed && !given.has(field))) {
+    const [word, other] = new Set([...titles, sheet.name].flatMap((title) => wordsOf(column)?.inTitle?.(title) ?? []))
+    if (word === undefined || other !== undefined) continue
+    for (const record of records) record.carried = {[column.field]: word, ...record.carried}
+    asking.remark(said('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+  }
+  const measure = /(?:หน่วย\S*|\()[ :]*((?:พัน|หมื่น|แสน|ล้าน)บาท)/.exec(titles.join(' '))?.[1]
+  for (const each of measure ? matched : []) {
+    if (each.column?.kind !== 'money' || /\(บาท/.test(each.label)) continue
+    asking.remark(said('remark.notBaht', {name: each.label, measure: measure ?? ''}), {column: each.label})
+    each.column = null
+  }
 }
 
 function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Asking): void {

@@ -1,7 +1,9 @@
 // The one way in for all tables: finds them in a workbook, matches their columns, and reads their rows.
+
 import {type Cell, type Sheet, textOf} from '../sheets/cell.ts'
 import {tooManyRows} from '../sheets/limits.ts'
 import type {Day} from '../thai/day.ts'
+import {readThaiDate} from '../thai/read-thai-date.ts'
 import {type Asking, asking, said} from './asking.ts'
 import {orderProven, proofsOf, settleDays} from './day-forms.ts'
 import {type TableForm, wordsOf} from './form.ts'
@@ -68,7 +70,13 @@ function daysOf(parts: readonly Part[], today: Day, asked: Asking) {
       return [{column, cells, proofs: proofsOf(cells)}]
     }),
   )
-  const monthFirstElsewhere = all.flat().some(({proofs}) => orderProven(proofs) === 'monthFirst')
+  const isDay = (cell: Cell) => readThaiDate(textOf(cell), {monthFirst: true}).ok || readThaiDate(textOf(cell)).ok
+  const unread = parts.flatMap(({matched}) =>
+    matched.flatMap(({column, sample}) => (column ? [] : proofsOf(sample.filter(isDay)))),
+  )
+  const monthFirstElsewhere = [...all.flat().map(({proofs}) => proofs), ...unread].some(
+    (proofs) => orderProven(proofs) === 'monthFirst',
+  )
   return parts.map(({sheet, head}, at) => {
     const isFirst = parts[at - 1]?.sheet !== sheet
     const name = parts.length > 1 ? ` (${[sheet.name, isFirst ? '' : head[0]?.row].join(' ').trim() || 1})` : ''

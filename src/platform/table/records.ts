@@ -1,22 +1,26 @@
 // Walks down a table and gives each record the values that merged cells, ditto marks and lines between stand for.
-import type {Cell, Merge, Row} from '../sheets/cell.ts'
+
+import {type Cell, type Merge, type Row, textOf} from '../sheets/cell.ts'
+import {type Asking, said, ways} from './asking.ts'
 import {type Found, isSameRow} from './find-tables.ts'
 import {type Column, type TableForm, wordsOf} from './form.ts'
-import {kindOfLine, type Layout, type LineKind, lineOf, usualWidth} from './lines.ts'
+import {kindOfLine, type Layout, type LineKind, lineOf, mayContinue, usualWidth} from './lines.ts'
 import type {Matched} from './match-columns.ts'
+import {cleanCell, isEmpty, shown} from './texts.ts'
 
 /** Words from the lines above, by field. */
 export type Carried = Readonly<Record<string, string>>
 
-export type TableRecord = {row: Row; cells: readonly Cell[]; carried: Carried}
+/** `waits`: the places of cells that may go on in the row beneath, until somebody says whether they do. */
+export type TableRecord = {waits?: number[]; row: Row; cells: readonly Cell[]; carried: Carried}
 
-export type LeftOut = {kind: Exclude<LineKind, 'record' | 'blank'> | 'headings'; row: number}
+export type LeftOut = {kind: Exclude<LineKind, 'record' | 'blank'> | 'headings' | 'continued'; row: number}
 
-const ditto = /^\s*(?:-?\s?(?:["“”„〃″]{1,2}|''|’’|,,)\s?-?|-do-|ditto|เช่นเดียวกัน|ตามข้างต้น|เหมือนข้างบน)\s*$/i
+const ditto = /^\s*(?:-?\s?(?:["“”„〃″](?: *["“”])?|''|’’|,,)\s?-?|-do-|ditto|เช่นเดียวกัน|ตามข้างต้น|เหมือนข้างบน)\s*$/i
 
 export const isDitto = (cell: Cell): boolean => typeof cell === 'string' && cell.length < 15 && ditto.test(cell)
 
-export function recordsOf(found: Found, matched: readonly Matched[], form: TableForm) {
+export function recordsOf(found: Found, matched: readonly Matched[], form: TableForm, asking: Asking) {
   const layout = layoutOf(found, matched, form)
   const merged = mergedDown(found)
   const records: TableRecord[] = []
@@ -25,8 +29,16 @@ export function recordsOf(found: Found, matched: readonly Matched[], form: Table
   let lines: string[] = []
   let noted: string | null = null
   let above: readonly Cell[] = []
+  let endsIn = -1
   for (const row of found.rows) {
     const whole = merged(row)
+    const last = row.row === endsIn + 1 ? records.at(-1) : undefined
+    if (last && mayContinue(row, last.cells, layout) && continues(last, row, asking)) {
+      if (!last.waits) leftOut.push({kind: 'continued', row: row.row})
+      above = last.cells
+      endsIn = row.row
+      continue
+    }
     const kind: LineKind | 'headings' = found.head.some((each) => isSameRow(each, row))
       ? 'headings'
       : kindOfLine(row, whole, layout, noted)
@@ -34,6 +46,7 @@ export function recordsOf(found: Found, matched: readonly Matched[], form: Table
     if (kind === 'record') {
       if (lines.length > 0) carried = carry(carried, lines.splice(0), form.columns)
       records.push({row, cells: above, carried})
+      endsIn = row.row
     } else if (kind !== 'blank') leftOut.push({kind, row: row.row})
     if (kind === 'between') lines.push(lineOf(row))
     // a printed page repeats the title too
@@ -42,6 +55,18 @@ export function recordsOf(found: Found, matched: readonly Matched[], form: Table
     else if (kind === 'record' || kind === 'headings') noted = null
   }
   return {records, leftOut}
+}
+
+function continues(record: TableRecord, row: Row, asking: Asking): boolean {
+  const asks = said('ask.continued', {example: shown(lineOf(row)), row: row.row})
+  const answer = asking.ask({id: 'continued', asks, choices: () => ways('joined', 'apart')})
+  const places = [...row.cells.keys()].filter((at) => !isEmpty(row.cells[at]))
+  if (answer === null) record.waits = [...(record.waits ?? []), ...places]
+  if (answer === 'joined')
+    record.cells = record.cells.map((cell, at) =>
+      places.includes(at) ? `${textOf(cell)}\n${textOf(row.cells[at])}` : cell,
+    )
+  return answer !== 'apart'
 }
 
 const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
@@ -65,6 +90,15 @@ function layoutOf(
     people: people ?? false,
     listWidth: columns.length === 1 ? usualWidth(rows.slice(0, 200)) : null,
     needsLines: columns.some((each) => each.between && each.needed && !matched.some(({column}) => column === each)),
+    namesOffice: ({cells}) =>
+      matched.slice(0, 3).some(({at}) => {
+        const text = cleanCell(cells[at])
+        return columns.some(
+          (each) => each.needed && inLine(each, text).length === 1 && typeof wordsOf(each)?.read(text, '') === 'string',
+        )
+      }),
+    flowing: placesOf(({kind, key}) => (kind === 'term' || kind === 'text' || kind === 'lines') && !(people && key)),
+    read: placesOf(() => true),
     standsApart: ({row}, text) =>
       across.has(row) || titles.includes(text) || (isWide && columns.some((each) => inLine(each, text).length > 0)),
   }

@@ -51,6 +51,9 @@ export function rowReader(part: Part, columns: readonly Column[], days: Readonly
       if (typeof value !== 'string') refuse(row, column, value)
       if (row.alone) break
     }
+    for (const {column, at} of record.waits ? part.matched : [])
+      if (column && record.waits?.includes(at))
+        refuse(row, column, {problem: said('problem.mayContinue'), hint: said('problem.answerFirst')})
     return row
   }
 }

@@ -26,7 +26,9 @@ const badCells: Record<BadCell['bad'], (value: string) => Wrong> = {
 }
 
 /** In a text file an error is a text like any other. */
-const errorText = /^#(?:N\/A|NAME\?|(?:REF|VALUE|DIV\/0|NUM|NULL|SPILL|CALC)!|##+)$/
+const errorText = /^#(?:N\/A|NAME\?|(?:REF|VALUE|DIV\/0|NUM|NULL|SPILL|CALC)!|##+)$|^Err:\d{3}$/
+/** What programs and formulas write where they have nothing. */
+const noValue = /^(?:NULL|N\/A|0)$/
 const dateAsText = (day: string) => wrong('cell.dateAsText', 'cell.formatAsText', {day})
 
 const mostRemembered = 2000
@@ -40,7 +42,10 @@ export function valueReader(column: Column, days: DayForm | undefined, asking: A
     const text = cleanCell(kind === 'term' ? unbroken(textOf(cell)) : cell)
     if (errorText.test(text)) return badCells.error(text)
     if (isDitto(text)) return wrong('cell.ditto', 'cell.retype')
-    return isNothing(text) ? '' : read(text, cell, within)
+    return isNothing(text) ||
+      (kind === 'term' || kind === 'phone' ? noValue.test(text) : text === 'NULL' && kind !== 'any')
+      ? ''
+      : read(text, cell, within)
   }
   // the same few words stand in thousands of rows; those that were asked about count their rows each time
   const known = new Map<Cell, {value: string; within: string | null}>()
@@ -62,7 +67,12 @@ export const unbroken = (text: string): string => text.replace(/(?<=[ก-๎])[\
 type Read = (text: string, cell: Cell, within: string | null) => ReturnType<ValueReader>
 
 const unlessDate = (text: string): string | Wrong =>
-  /^\d+[^\d.]+\d/.test(text) && readThaiDate(text).ok ? dateAsText(text) : text
+  /^\d+(?:[^\d.]+\d|[ -]\p{L})/u.test(text) &&
+  readThaiDate(text.replace(/(?<=\D)$/, ' 2000'), {era: /\p{L}/u.test(text) ? 'buddhist' : null}).ok
+    ? dateAsText(text)
+    : text
+
+const rounded = /^\d(?:[.,]\d+)?E\+\d+$/i
 
 const plainKinds: Partial<Record<Kind, Read>> = {
   term: unlessDate,
@@ -75,7 +85,8 @@ const plainKinds: Partial<Record<Kind, Read>> = {
       .trim(),
   number: (text) => arabicDigits(text).replace(/^ร้อยละ ?(?=\d)|(?<=\d) ?%$/, ''),
   money: arabicDigits,
-  phone: readPhone,
+  phone: (text) =>
+    rounded.test(text) ? wrong('id.rounded', 'id.saveAsWorkbook') : readPhone(text.replace(/^66(?=\d{9}$)/, '')),
 }
 
 function kindReader(kind: Kind, column: Column, days: DayForm | undefined, asking: Asking): Read {
@@ -90,7 +101,7 @@ function nationalId(text: string, {field, heading: column}: Column, asking: Aski
   const digits = /^\d\.\d{12}E\+12$/i.test(text) ? String(Number(text)) : plainNumber(text.replaceAll(',', ''))
   const read = readNationalId(digits)
   if (read.ok) return read.id
-  if (/^\d(?:[.,]\d+)?E\+\d+$/i.test(text)) {
+  if (rounded.test(text)) {
     asking.remark(said('remark.digitsLost', {column}), {column})
     return wrong('id.rounded', 'id.saveAsWorkbook')
   }

@@ -45,7 +45,7 @@ export function readThaiDate(text: string, way: DateWay = {}): ReadDate {
   if (clean === '') return refused('missing')
   const instant = zonedIso.exec(clean)
   if (instant) return readInstant(clean, instant[1]!)
-  const bare = clean.replace(/^(?:วัน\D{0,9}ที่|')\s?/, '')
+  const bare = clean.replace(/^(?:วัน\D{0,9}ที่|[A-Za-z]+day,|')\s?/, '')
   return (
     readWritten(bare, way) ?? readWritten(bare.replace(time, ''), way) ?? refused(whyUnreadable(bare.replace(time, '')))
   )

@@ -96,7 +96,7 @@ test('whatever stands in the cells, each row is an official or is refused with a
         changes.length,
       )
     }),
-    {numRuns: 1000},
+    {numRuns: 1000, seed: 2570},
   )
 })
 

@@ -196,6 +196,11 @@ test('days that prove both orders are never read as a mixture', (t) => {
   t.deepEqual(births(read(table, {'order:birthDate': 'monthFirst'})), ['1984-07-25', '1990-03-05'])
 })
 
+test('one Buddhist day with the month first does not turn the other columns', (t) => {
+  t.deepEqual(asked(read(born('5/13/2531'))), [])
+  t.deepEqual(asked(readSheetOf({วันเกิด: '5/13/2531'})), ['order:positionSince'])
+})
+
 test('what a spreadsheet with American settings made of typed days is asked about', (t) => {
   const swapped = born('25/7/1984', {date: '1990-05-03'}, {date: '1975-06-12'})
   t.deepEqual(births(read(swapped)), ['1984-07-25'])
@@ -206,13 +211,27 @@ test('what a spreadsheet with American settings made of typed days is asked abou
 })
 
 test('errors and dates are no titles in a text file either', (t) => {
-  for (const ตำแหน่ง of ['#N/A', '5/1/2569', '"', {bad: 'bytes', text: 'นิติ\ufffdร'} as const])
+  for (const ตำแหน่ง of [
+    '#N/A',
+    'Err:502',
+    'NULL',
+    '1-ม.ค.',
+    '5/1/2569',
+    '"',
+    {bad: 'bytes', text: 'นิติ\ufffdร'} as const,
+  ])
     t.like(readSheetOf({ตำแหน่ง}).problems, [{column: 'ตำแหน่ง'}])
 })
 
 test('a level is taken off a title only where it is one', (t) => {
   const lacking = {ประเภทตำแหน่ง: undefined, ระดับ: undefined}
-  for (const ตำแหน่ง of ['นิติกรชำนาญการพิเศษ', 'นิติกร ชพ.', 'นิติกร (ระดับชำนาญการพิเศษ)', 'นิติกร\nชำนาญการพิเศษ'])
+  for (const ตำแหน่ง of [
+    'นิติกรชำนาญการพิเศษ',
+    'นิติกร ชพ.',
+    'นิติกร/ชำนาญการพิเศษ',
+    'นิติกร (ระดับชำนาญการพิเศษ)',
+    'นิติกร\nชำนาญการพิเศษ',
+  ])
     t.like(officialOf({...lacking, ตำแหน่ง}), {positionTitle: 'นิติกร', positionLevel: 'ชำนาญการพิเศษ'}, ตำแหน่ง)
   t.is(officialOf({...lacking, ตำแหน่ง: 'เจ้าหน้าที่ห้องปฏิบัติการ'}).positionLevel, null)
   t.is(officialOf({ประเภทบุคลากร: 'พนักงานราชการ', ตำแหน่ง: 'พนักงานปฏิบัติงาน'}).positionTitle, 'พนักงานปฏิบัติงาน')
@@ -233,6 +252,63 @@ test('a long file asks no more than a short one, the nearest choice first', (t) 
     t.like(all, {length: 1, 0: {rows, choices: [{value: 'health'}]}})
   }
   t.is(questions(600, (at) => `ด่าน ${at}`).length, 50)
+})
+
+test('swapped days in one column put the others in doubt, and so does the month first in a column that is not read', (t) => {
+  const entered = {วันบรรจุ: {date: '2012-01-10'}, วันที่ดำรงตำแหน่งปัจจุบัน: undefined}
+  const cells: Cell[] = ['25/7/1984', {date: '1990-05-03'}, {date: '1975-06-12'}]
+  t.deepEqual(asked(readSheetOf(...cells.map((วันเกิด) => ({...entered, วันเกิด})))), [
+    'swapped:birthDate',
+    'swapped:enteredOn',
+  ])
+  t.deepEqual(asked(readSheetOf({...entered, วันเกิด: '11/9/1986', Timestamp: '12/25/2026 10:00:00'})), [
+    'order:birthDate',
+  ])
+})
+
+test('a title that goes on in the next row is not cut', (t) => {
+  const table = sheet([
+    [treasury],
+    [...head, 'ตำแหน่ง'],
+    one(1, 'นิติกรชำนาญการ'),
+    [null, null, null, null, null, 'พิเศษ'],
+    one(2, 'นิติกร'),
+  ])
+  t.like(read(table), {read: 2, refused: [{row: 3}]})
+  const level = (continued: string) => read(table, {continued}).rows[0]?.official.positionLevel
+  t.deepEqual(['joined', 'apart'].map(level), ['ชำนาญการพิเศษ', 'ชำนาญการ'])
+})
+
+test('a post or a note after a name is no part of the surname', (t) => {
+  const named = (ชื่อ: string) => readSheetOf({คำนำหน้า: undefined, นามสกุล: undefined, ตำแหน่ง: undefined, ชื่อ})
+  t.like(named('นายสมชาย ใจดี\nนิติกร').rows[0]?.official, {surname: 'ใจดี', positionTitle: 'นิติกร'})
+  t.is(named('นายสมชาย\nใจดี\nณ นคร').rows[0]?.official.surname, 'ใจดี ณ นคร')
+  for (const note of ['(ช่วยราชการ)', '\nลาคลอด', ' *'])
+    t.like(named(`นายสมชาย ใจดี${note}`), {rows: [{official: {surname: 'ใจดี'}}], warnings: [{column: 'นามสกุล'}]})
+})
+
+test('an office between the rows may be marked or counted; one that a note or a sender line mentions is none', (t) => {
+  const under = (line: Cell[]) => unitsOf(read(sheet([head, ['สำนักงานจังหวัด'], one(1), line, one(2)])))[1]
+  for (const line of [
+    [`* ${treasury}`],
+    [`(${treasury})`],
+    ['กระทรวงการคลัง', 'กรมบัญชีกลาง', treasury],
+    [2, treasury, 'จำนวน', 4, 'คน'],
+  ])
+    t.is(under(line), 'treasury', String(line))
+  t.is(under([`* ไปช่วยราชการที่${treasury}`]), 'office')
+  t.is(read(sheet([[`จัดทำโดย ${treasury}`], head, one(1)])).read, 0)
+})
+
+test('a heading with more words in brackets yields to a plain one', (t) => {
+  const seconded = {หน่วยงาน: undefined, กลุ่มงาน: undefined, 'หน่วยงาน (ที่ไปช่วยราชการ)': 'สำนักงานจังหวัด', สังกัด: treasury}
+  t.is(officialOf(seconded).unitId, 'treasury')
+})
+
+test('a title tells the kind of staff, and that amounts are not in baht', (t) => {
+  const reading = read(sheet([[`รายชื่อพนักงานราชการ ${treasury}`], ['หน่วย : พันบาท'], [...head, 'เงินเดือน'], one(1, 18.5)]))
+  t.like(reading.rows[0]?.official, {personnelType: 'พนักงานราชการ', salary: null})
+  t.true(remarked(reading).includes('remark.notBaht'))
 })
 
 type Change = (table: CleanTable) => CleanTable

@@ -45,6 +45,14 @@ const splitTitle: NonNullable<Held['split']> = (text, beside) => {
   return parts && {toPositionTitle: parts.title, toPositionLevel: parts.level}
 }
 
+/** `คงเดิม` says what an empty cell does. */
+const unlessAsBefore =
+  (field: ReadField, split: Held['split']): NonNullable<Held['split']> =>
+  (text, beside) =>
+    /^\(?(?:คง|ตาม|เหมือน|เท่า|ตำแหน่ง|สังกัด|เลขที่|อัตรา|ระดับ)*เดิม\)?$/.test(cleanText(text))
+      ? {[field]: ''}
+      : (split?.(text, beside) ?? null)
+
 const consentWords = listedWords('consent', [
   {value: 'yes', label: 'มี', also: ['ยินยอม', '✓', '/']},
   {value: 'no', label: 'ไม่มี', also: ['ไม่ยินยอม']},
@@ -73,6 +81,7 @@ export function annexForm({headings, required}: Columns<AnnexField>, units: read
     heading: headings[field],
     needed: required.includes(field),
     ...held[field],
+    ...(field.startsWith('to') && {split: unlessAsBefore(field, held[field].split)}),
   }))
   const others: Column<ReadField>[] = [
     {field: 'surname', heading: 'นามสกุล', also: everyday.surname, kind: 'text', key: true},

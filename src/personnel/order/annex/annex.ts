@@ -102,9 +102,6 @@ export const atCell = ({field, message}: Problem): RowProblem => ({
 
 /** The cell that each problem of an order's checks is about. All other problems are shown at the official. */
 const cellOf: readonly [RegExp, AnnexField][] = [
-  [/open\.department/, 'toDepartment'],
-  [/open\.registerKeeper/, 'toRegisterKeeper'],
-  [/open\.payer/, 'toPayer'],
   [/salary/i, 'toSalary'],
   [/until|endsBefore|contractRuns/, 'untilOn'],
   [/placeMissing/, 'toUnitId'],

@@ -64,13 +64,18 @@ export async function answersOf(db: Reader, {area, unitId}: Office): Promise<Ans
 
 export const markOf = (text: string): string => createHash('sha256').update(text).digest('hex')
 
+/** That a column under its declared heading is not to be read is meant for one file. */
+export const isLasting = ({lasting, answer, column, choices}: Question): boolean =>
+  lasting === true && !(answer === 'unread' && choices.some(({label}) => label === column))
+
 /** Keeps those answers that hold for later files. @throws Refusal conflict: a colleague answered at the same moment */
 export async function remember(work: Work, {area, unitId}: Office, answered: readonly Question[]): Promise<void> {
-  for (const {id, column = '', value, answer, choices, lasting} of answered) {
-    if (!lasting || answer === null) continue
+  for (const {id, column = '', value, answer, choices} of answered.filter(isLasting)) {
+    if (answer === null) continue
     const mark = markOf(`${area} ${unitId} ${id}`)
     const there = await work.db.selectFrom('tableAnswer').selectAll().where('mark', '=', mark).executeTakeFirst()
-    if (there?.answer === answer) continue
+    const isPlain = value === undefined && choices.some((each) => each.value === answer && each.label === column)
+    if (there ? there.answer === answer : isPlain) continue
     const about = {question: id, heading: value === undefined ? null : column, written: value ?? column}
     const row = {area, unitId, mark, ...about, answer, choices: JSON.stringify(choices)}
     await tableAnswers.put(work, there, row, there ? 'changed' : 'added').catch((error) => {

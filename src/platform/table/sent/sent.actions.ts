@@ -13,7 +13,7 @@ import {checkFileSize, limits, tooManyRows} from '../../sheets/limits.ts'
 import {readSheets} from '../../sheets/read-sheet.ts'
 import type {Parts} from '../../slice.ts'
 import {type Caller, inWork, type Work} from '../../work.ts'
-import {answersOf, remember} from '../answer/answer.ts'
+import {answersOf, isLasting, remember} from '../answer/answer.ts'
 import type {TableForm} from '../form.ts'
 import {readTable, type Table} from '../read-table.ts'
 import {type Answers, isOfExtraColumn, openQuestions, type Question, type Reading} from '../reading.ts'
@@ -104,7 +104,10 @@ export async function answerTable(
     if (forOffice) await remember(work, row, answered)
     // a preview that exists must not go on showing what an earlier reading gave
     const taken = waits && row.location === null ? null : await take(work, intake, sent, table)
-    const own = {...sent.answers, ...byId(answered.filter(({lasting}) => !(lasting && forOffice)))}
+    const own = {
+      ...sent.answers,
+      ...byId(answered.filter((each) => each.id in sent.answers || !(isLasting(each) && forOffice))),
+    }
     const contentSealed = sealContent(parts.keys, {...sent, answers: own, reading: table?.reading ?? sent.reading})
     await sentTables.change(work, row, {contentSealed, draft: null, location: taken?.location ?? null}, 'answered')
     if (taken && 'atOnce' in intake) await removeFile(work, row.id)

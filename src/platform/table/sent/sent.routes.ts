@@ -1,10 +1,12 @@
 // The tables that the reader sent, and his answers to their questions.
+import {decodeTime} from 'ulid'
 import type {Ctx} from '../../http/context.ts'
 import {callerOf, type Done, formRoute, type Given} from '../../http/form-route.ts'
 import {listPage} from '../../http/list-page.ts'
 import {show, wordsFor} from '../../http/page.ts'
 import {conflict, invalid, notFound} from '../../refusal.ts'
 import type {Parts, Routes} from '../../slice.ts'
+import {formatInstant} from '../../thai/buddhist-date.ts'
 import {inWork} from '../../work.ts'
 import {openQuestions, type Question} from '../reading.ts'
 import {answerTable, intakeOf} from './sent.actions.ts'
@@ -35,6 +37,12 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     .map(({id, name, location, reading}) => ({
       href: location ?? sentAddress(id),
       name,
+      under: [
+        formatInstant(new Date(decodeTime(id)).toISOString(), ctx.state.lang),
+        reading?.problems[0] && t('table.unread'),
+      ]
+        .filter(Boolean)
+        .join(' · '),
       questions: reading ? openQuestions(reading).length : 0,
     }))
   const title = t('table.sent.many')

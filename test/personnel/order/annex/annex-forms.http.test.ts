@@ -58,6 +58,23 @@ once('office, post and level in one cell are taken apart in any order', async (t
   }
 })
 
+once('“as before” is no title and no number, and an office in the next row is not lost', async (t) => {
+  const {send, answered} = await desk(t)
+  const headings = ['ชื่อ-สกุล', 'หน่วยงานใหม่', 'ตำแหน่งใหม่', 'เลขที่ตำแหน่งใหม่']
+  t.is((await send(fileIn({headings, rows: [[name, treasury, 'ตำแหน่งเดิม', 'คงเดิม']]}))).items[0].says, treasury)
+  const sent = await send(
+    fileIn({
+      headings: ['ชื่อ-สกุล', 'ตำแหน่ง/สังกัดใหม่'],
+      rows: [
+        [name, 'นิติกร'],
+        [null, treasury],
+      ],
+    }),
+  )
+  t.is(sent.apply, null)
+  t.is((await answered(sent, 'joined')).items[0].says, `นิติกร · ${treasury}`)
+})
+
 once('a column that may be the old one is asked about for each file, and never beside the new one', async (t) => {
   const {send, answered} = await desk(t, 'promote')
   const file = (...headings: string[]) =>
