@@ -7,6 +7,7 @@ import {officialIn} from '../support/officials.ts'
 import {person as account} from '../support/people.ts'
 import {allFields, fileOf, type Person, person} from '../support/personnel-file.ts'
 import {positionInput} from '../support/positions.ts'
+import {formFile} from '../support/table-forms.ts'
 import {seededUnits} from '../support/units.ts'
 
 const office = 'สำนักงานจังหวัดมุกดาหาร'
@@ -24,6 +25,7 @@ async function register(t: ExecutionContext) {
   const {caller, cookie} = await head('จังหวัดมุกดาหาร')
   return {
     head,
+    bring: (name: string) => importOfficials(parts, caller, formFile(name), {alone: true}),
     client: async () => (await serve(t, parts)).as(cookie),
     post(unit: string, number: string) {
       const {id, ministry} = named(unit)
@@ -80,6 +82,14 @@ test('two share a post only within one department and kind of staff', async (t) 
   t.is(await warnings([row(1, office, '1'), row(2, treasury, '1'), row(3, office, '1', employee)]), '')
   const districts = [row(5, 'ที่ทำการปกครองอำเภอดงหลวง', '1'), row(6, 'ที่ทำการปกครองอำเภอหนองสูง', '001')]
   t.regex(await warnings([row(4, works, '1'), ...districts, row(7, treasury, '01')]), /^4 .*แถวที่ 3.*\n5 .*ในทะเบียน.*$/)
+})
+
+test("the treasury's posts 111 and 116 are not those of the Provincial Office", async (t) => {
+  const {post, bring, links} = await register(t)
+  for (const number of ['111', '116']) await post(office, number)
+  await bring('00-base.xlsx')
+  t.like(await bring('70b-number-of-another-ministrys-post.xlsx'), {changed: 2, warnings: [{row: 2}, {row: 3}]})
+  t.deepEqual(await links(), Array(8).fill(null))
 })
 
 test('a seconded holder keeps his post and shares none with his hosts; under another title he loses it', async (t) => {

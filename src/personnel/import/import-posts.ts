@@ -27,7 +27,8 @@ type InFile = {people: ReadonlySet<string>; unitIds: ReadonlySet<string>; sheets
 export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
   const departments = departmentsOf(await allUnits(db))
   const registered = once(() => holdersBeside(db, file, departments))
-  const firstRows = new Map<string, {row: number; positionId: string | null}>()
+  const firstRows = new Map<string, number>()
+  const postsByRow = new Map<number, string>()
   return async (planned: readonly Row[]): Promise<void> => {
     const postings = planned
       .flatMap(postingOf)
@@ -46,9 +47,10 @@ export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
       const holder = {personnelType, positionNumber, positionId: post?.id ?? null, unitId: (post ?? named).unitId}
       const seat = seatOf(holder, departments)
       const first = firstRows.get(seat)
-      if (!first) firstRows.set(seat, {row: row.row, positionId: holder.positionId})
-      else if (share(first, holder))
-        warn(row, named, {key: 'workbook.positionNumber.shared', values: {row: rowsNamed([first.row], file.sheets)}})
+      if (post) postsByRow.set(row.row, post.id)
+      if (!first) firstRows.set(seat, row.row)
+      else if (share({positionId: postsByRow.get(first) ?? null}, holder))
+        warn(row, named, {key: 'workbook.positionNumber.shared', values: {row: rowsNamed([first], file.sheets)}})
       if (!isNew) return
       if (held?.get(seat)?.some((other) => share(other, holder))) warn(row, named, {key: 'import.postHeld'})
       if (!post) warn(row, named, whyUnlinked(candidates, named, ability))

@@ -33,13 +33,30 @@ export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) 
     if (row.alone) return {read: null, problems, warnings}
     const position = readCivilPosition(cells)
     const unit = cell('unit') ? good(cell('group') || cell('unit')) : bad(missing('unit'), message('unit.write'))
+    const {title, firstName, surname} = readPerson(cells)
+    const {birthDate, enteredOn} = readDays(cells, today)
+    const {personnelType, positionNumber, positionTitle, positionType, positionLevel} = position.fields
+    const {salary, positionSince, education, phone, email, status} = readRest(cells)
+    // written out, because 100,000 objects that are spread together take more time and memory
     const official = {
       nationalId: take('nationalId', cell('nationalId') ? good(cell('nationalId')) : readIdCell('')),
-      ...readPerson(cells),
-      ...readDays(cells, today),
-      ...position.fields,
+      title,
+      firstName,
+      surname,
+      birthDate,
+      enteredOn,
+      personnelType,
+      positionNumber,
+      positionTitle,
+      positionType,
+      positionLevel,
       unitId: take('unit', unit),
-      ...readRest(cells),
+      salary,
+      positionSince,
+      education,
+      phone,
+      email,
+      status,
     }
     problems.sort((one, other) => placeOfColumn(one) - placeOfColumn(other))
     if (!isWhole(official, problems)) return {read: null, problems, warnings}

@@ -1,13 +1,15 @@
 // The texts of cells as they are compared.
 import {type Cell, textOf} from '../sheets/cell.ts'
-import {cleanText} from '../thai/clean-text.ts'
+import {cleanText, isClean} from '../thai/clean-text.ts'
 import {arabicDigits} from '../thai/digits.ts'
 
 /** Invisible control characters, except line breaks. */
 const controls = /[^\P{Cc}\t\n\r]/gu
 
-export const cleanCell = (cell: Cell | undefined): string =>
-  cleanText(textOf(cell).replace(controls, '').toWellFormed())
+export function cleanCell(cell: Cell | undefined): string {
+  const text = textOf(cell)
+  return isClean(text) ? text : cleanText(text.replace(controls, '').toWellFormed())
+}
 
 /** Whether a cell shows nothing: it is empty, or has only spaces or characters without width. */
 export const isEmpty = (cell: Cell | undefined): boolean =>

@@ -53,7 +53,7 @@ const saraE = 0x0e40
  * Whether a text is certainly clean: plain ASCII and Thai, single spaces, marks in their order. Most cells of a table
  * are, and finding out takes a tenth of the time of cleaning them.
  */
-function isClean(text: string): boolean {
+export function isClean(text: string): boolean {
   let before = space
   let placeBefore = 0
   for (let at = 0; at < text.length; at += 1) {
