@@ -6,6 +6,7 @@ declare module '../../platform/db/database.ts' {
     finding: FindingTable
     findingResponse: FindingResponseTable
     followUp: FollowUpTable
+    sourceReply: SourceReplyTable
     engagementReport: EngagementReportTable
     reportOrder: ReportOrderTable
     annualAuditReport: AnnualAuditReportTable
@@ -29,6 +30,11 @@ export type FindingTable = Recorded & {
   engagementId: string | null
   source: string
   sourceLetter: string | null
+  /** Only for a finding of another body: its subject in the universe, in the fiscal year in which it was chosen. */
+  auditableId: string | null
+  receivedOn: string | null
+  /** When the reply that is still owed to that body is due. Null if none is owed. */
+  replyDueOn: string | null
   agencyId: string
   number: number
   title: string
@@ -110,6 +116,17 @@ export type FollowUpTable = Recorded & {
   returned: number | null
   accountId: string | null
   officialId: string | null
+}
+
+/** A letter in reply to the body that reported a finding. One that was recorded by mistake has a `withdrawnReason`. */
+export type SourceReplyTable = Recorded & {
+  id: string
+  findingId: string
+  letter: string
+  sentOn: string
+  wasDueOn: string | null
+  words: string | null
+  withdrawnReason: string | null
 }
 
 /** `noted`: the governor took note of the report; `ordered`: he also gave the orders it proposed. */
