@@ -8,6 +8,7 @@ import {charters} from './charter/audit-charter.store.ts'
 import {engagements} from './engagement/engagement.store.ts'
 import {findings} from './finding/finding.store.ts'
 import {followUpRecords} from './finding/follow-up/follow-up.record.ts'
+import {ledgers} from './ledger/ledger.store.ts'
 import {longTermPlans} from './long-term-plan/long-term-audit-plan.store.ts'
 import {papers} from './paper/working-paper.store.ts'
 import {plans} from './plan/annual-audit-plan.store.ts'
@@ -21,6 +22,7 @@ export const records: Record<string, RecordKind> = {
   ...teamRecords,
   ...engagements.record,
   ...papers.record,
+  ...ledgers.record,
   ...findings.record,
   ...annualReports.record,
   ...followUpRecords,

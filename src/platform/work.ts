@@ -131,6 +131,8 @@ export const housekeeping = new Set([
   'event',
   'event_payload',
   'import_row',
+  // the rows of a ledger; their number, total and hash are in the trail
+  'ledger_row',
   // how a file was read, and choices not sent yet; the file and the answers are in the trail
   'sent_table',
   // chunks of a file; the file's own row is in the trail

@@ -16,7 +16,7 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
   const readers = ['governor', 'chief-auditor', 'auditor'] as const
   const reached = {unitId: {$in: units(...readers)}}
   if (has(...readers))
-    for (const subject of ['Engagement', 'WorkingPaper', 'DocumentRequest', 'ProcedureTemplate'])
+    for (const subject of ['Engagement', 'WorkingPaper', 'Ledger', 'DocumentRequest', 'ProcedureTemplate'])
       allow('read', subject, reached)
   // 'inspect': as the audit unit sees it, with drafts and the whole history
   if (has(...readers))
@@ -26,6 +26,7 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
   if (has('chief-auditor', 'auditor')) {
     allow(['work', 'review', 'correct'], 'Engagement', unit)
     allow(['work', 'review'], 'WorkingPaper', unit)
+    allow('work', 'Ledger', unit)
     allow('keep', 'ProcedureTemplate', unit)
     allow(['draft', 'follow-up', 'verify', 'close', 'correct'], 'Finding', unit)
     allow('ask', 'DocumentRequest', unit)
@@ -42,6 +43,7 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
     const asked = units('peer-reviewer')
     allow(['read', 'review'], 'Engagement', {id: {$in: asked}})
     allow(['read', 'review'], 'WorkingPaper', {engagementId: {$in: asked}})
+    allow('read', 'Ledger', {engagementId: {$in: asked}})
   }
   if (has(...agencySide)) {
     const agency = {agencyId: {$in: units(...agencySide)}}
