@@ -62,6 +62,28 @@ test('an assessment from outside is drafted, answered and concluded, and goes to
   t.is(cycle.dueOn, '2032-01-15', 'five years later')
 })
 
+test('a draft goes out only when every low score has its gap, which the unit can answer', async (t) => {
+  const {parts, auditor, assessor, assessment} = await assessed(t)
+  await score(t, assessor, assessment, '4', {'1000.2': '1', '2500.1': '2'})
+  const edit = (code: string) => `${assessment}/practices/${code}/edit`
+  const page = await read(assessor, assessment)
+  t.like(page, {sendDraft: null, lacks: {title: 'ยังส่งร่างผลให้ชี้แจงไม่ได้ เหลือ 2 ข้อ'}})
+  t.deepEqual(page.lacks.items[0], {text: '1000.2 คะแนนต่ำ ต้องระบุปัญหาที่พบและข้อเสนอแนะ', href: edit('1000.2')})
+  const early = await assessor.client.postJson(`${assessment}/draft`, {version: '2'})
+  t.is(early.status, 409)
+  t.regex(early.json().error.message, /1000\.2, 2500\.1/)
+  const found = {gap: 'ทบทวนช้า', remedy: 'กำหนดเดือนทบทวน'}
+  t.is(await practice(t, assessor, assessment, '1000.2', found), edit('2500.1'), 'the next one that lacks its gap')
+  await practice(t, assessor, assessment, '2500.1', found)
+  await send(t, assessor, `${assessment}/draft`, {version: '2'})
+  t.is((await read(auditor, assessment)).remarks.items.length, 2)
+
+  await past(parts, (db) => db.updateTable('practiceScore').set({gap: null, remedy: null}).execute())
+  const {remarks} = await read(auditor, assessment)
+  t.is(remarks.title, 'ผู้ประเมินพบปัญหา 2 ข้อ ชี้แจงได้เป็นรายข้อ', 'of a draft that went out without its gaps')
+  t.is(remarks.items[0].text, '1000.2 ได้ 1 คะแนน โดยผู้ประเมินไม่ได้ระบุปัญหาที่พบ')
+})
+
 test('an assessor finds the assessment he was asked for, and nothing else of the unit', async (t) => {
   const {chief, assessor, assessment, governor} = await assessed(t)
   const own = await send(t, chief, '/audit/quality/assessments', {year: '2570'})

@@ -27,7 +27,7 @@ import {
 } from './assessment.ts'
 import {aboveAssessments, assessmentBadge, assessmentName, bandWords} from './assessment-words.page.ts'
 import {lacksOf, practiceGroups, remarksOf} from './practice-rows.page.ts'
-import {concluded} from './practice-score.ts'
+import {concluded, lackForDraft} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 export type AssessmentRead = {
@@ -118,7 +118,7 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
   const may = (action: string) => can(ability, action, 'QualityAssessment', row)
   const open = isOpen(row)
   const {version} = row
-  const scored = scores.every(({score}) => score !== null)
+  const scored = !scores.some((each) => lackForDraft(each, read.by.scale))
   const complete = lacksOf(read, t) === null
   const confirm = (verb: string, path: string, danger?: true) =>
     confirmButton(

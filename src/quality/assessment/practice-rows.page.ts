@@ -1,9 +1,9 @@
 // The practices of an assessment, grouped by standard, for the assessment's page.
 import type {Lang, Translate} from '../../platform/messages/index.ts'
 import type {Edition} from '../standard/standard.ts'
-import {assessmentAddress, isOpen} from './assessment.ts'
+import {assessmentAddress, isHeard, isOpen, isSelf} from './assessment.ts'
 import {shortBadge} from './assessment-words.page.ts'
-import {highestOf, type Lack, lackOf, practicesOf, standingsOf} from './practice-score.ts'
+import {highestOf, isLow, type Lack, lackForDraft, lackOf, practicesOf, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 export const practiceAddress = (id: string, code: string): string => `${assessmentAddress(id)}/practices/${code}`
@@ -45,19 +45,23 @@ export function practiceGroups({row, by, scores}: Read, {lang, t}: Words) {
 /** How many are listed at most. */
 const most = 10
 
-/** What still prevents the conclusion, with a link to each practice. */
+/** What still prevents the draft from going out, or else the conclusion, with a link to each practice. */
 export function lacksOf({row, by, scores}: Read, t: Translate) {
   if (!isOpen(row)) return null
-  const lacks = practicesOf(by).flatMap(({practice}) => {
-    const score = scores.find((each) => each.practice === practice.code)
-    const lack = score ? lackOf(score, by.scale, row.onPaper === 0) : null
-    return lack ? [{practice: practice.code, lack}] : []
-  })
+  const lacking = (of: (score: PracticeScoreTable) => Lack | null) =>
+    practicesOf(by).flatMap(({practice}) => {
+      const score = scores.find((each) => each.practice === practice.code)
+      const lack = score ? of(score) : null
+      return lack ? [{practice: practice.code, lack}] : []
+    })
+  const forDraft = isHeard(row) ? [] : lacking((score) => lackForDraft(score, by.scale))
+  const lacks = forDraft.length > 0 ? forDraft : lacking((score) => lackOf(score, by.scale, row.onPaper === 0))
   if (lacks.length === 0) return null
-  const words = (lack: Lack, code: string) => t(`assessment.lack.${lack}`, {code})
+  const words = (lack: Lack, code: string) =>
+    t(`assessment.lack.${lack === 'remedy' && !isSelf(row) ? 'gap' : lack}`, {code})
   return {
     tone: 'info',
-    title: t('assessment.lacks', {count: lacks.length}),
+    title: t(forDraft.length > 0 ? 'assessment.lacksForDraft' : 'assessment.lacks', {count: lacks.length}),
     text: lacks.length > most ? t('assessment.lacksFirst', {count: most}) : null,
     items: lacks
       .slice(0, most)
@@ -74,7 +78,9 @@ export function remarksOf({row, by, scores}: Read, mayAnswer: boolean, t: Transl
   const said = row.state === 'answering' ? 'gap' : 'answer'
   const items = practicesOf(by).flatMap(({practice: {code}}) => {
     const score = scores.find(({practice}) => practice === code)
-    const words = score?.[said]
+    // drafts of earlier versions went out with low scores alone
+    const low = score && said === 'gap' && isLow(score.score, by.scale)
+    const words = score?.[said] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
     if (!score || !words) return []
     const answered = said === 'gap' && score.answer !== null
     const href = practiceAddress(row.id, code)

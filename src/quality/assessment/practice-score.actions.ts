@@ -1,11 +1,11 @@
-import {conflict, invalid, notFound, type Problem} from '../../platform/refusal.ts'
+import {conflict, invalid, notFound, type Problem, Refusal} from '../../platform/refusal.ts'
 import {assertUnchanged, differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {edition} from '../standard/standard.ts'
 import {assessments} from './assessment.store.ts'
 import {isOpen} from './assessment.ts'
 import {keepDraftScores, scores, scoresOfAssessments} from './practice-score.store.ts'
-import {type PracticeText, practicesOf, seenOf} from './practice-score.ts'
+import {lackForDraft, type PracticeText, practicesOf, seenOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /**
@@ -66,12 +66,19 @@ export async function writeScores(work: Work, id: string, lines: readonly ScoreL
   if (after.length > 0) assessments.tell(work, assessment, 'scored', {before: {scores: before}, after: {scores: after}})
 }
 
-/** Sends the draft to the audit unit for its answers. @throws Refusal conflict when a score is missing */
+/**
+ * Sends the draft to the audit unit for its answers.
+ * @throws Refusal conflict when a score is missing, or the gap of a low one
+ */
 export async function sendDraft(work: Work, id: string, version: number): Promise<void> {
   const row = await assessments.held(work, id, 'conclude', version)
   if (row.state !== 'scoring' || row.kind === 'self') throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(work.db, [id])
   if (rows.some(({score}) => score === null)) throw conflict('assessment.problem.incomplete')
+  const {scale} = edition(row.edition)
+  const codes = rows.filter((each) => lackForDraft(each, scale)).map(({practice}) => practice)
+  if (codes.length > 0)
+    throw new Refusal('conflict', {key: 'assessment.problem.lowWithoutGap', values: {codes: codes.sort().join(', ')}})
   await keepDraftScores(work.db, id)
   await assessments.change(work, row, {state: 'answering'}, 'draft-sent')
 }

@@ -24,7 +24,7 @@ import {practiceAddress} from './practice-rows.page.ts'
 import {answerPractice, practiceOf, type ScoreLine, writePractice, writeScores} from './practice-score.actions.ts'
 import {answerForm, type PracticeRead, practiceForm, practicePage} from './practice-score.page.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
-import {answerText, practicesOf, practiceText, scoresOf} from './practice-score.ts'
+import {answerText, lackForDraft, practicesOf, practiceText, scoresOf} from './practice-score.ts'
 import {lineFields, scoreTablePage} from './score-table.page.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -161,12 +161,13 @@ async function showForm(ctx: Ctx, parts: Parts, action: 'score' | 'answer', give
   show(ctx, parts, 'quality/assessment/practice-form', practiceForm(read, given, reader), given.status)
 }
 
-/** The next practice without a score, in the edition's order; the assessment's page when all have one. */
+/** The next practice without a score or the gap of a low one, in the edition's order; else the assessment's page. */
 function nextOpen(row: QualityAssessmentTable, scores: readonly PracticeScoreTable[], code: string): string {
   const codes = practicesOf(edition(row.edition)).map(({practice}) => practice.code)
   const at = codes.indexOf(code)
   const order = [...codes.slice(at + 1), ...codes.slice(0, at)]
-  const open = order.find((each) => scores.some(({practice, score}) => practice === each && score === null))
+  const lacking = scores.filter((each) => lackForDraft(each, edition(row.edition).scale))
+  const open = order.find((each) => lacking.some(({practice}) => practice === each))
   return open ? `${practiceAddress(row.id, open)}/edit` : assessmentAddress(row.id)
 }
 

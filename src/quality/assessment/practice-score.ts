@@ -53,6 +53,9 @@ export function lackOf(row: PracticeScoreTable, scale: Scale, reasons: boolean):
   return isLow(row.score, scale) && (row.gap === null || row.remedy === null) ? 'remedy' : null
 }
 
+/** What a practice lacks before the unit can answer it: a score, and with a low one what was found. */
+export const lackForDraft = (row: PracticeScoreTable, scale: Scale): Lack | null => lackOf(row, scale, false)
+
 export type Practised = {standard: Standard; practice: Practice}
 
 /** All practices of an edition, in its order. */
