@@ -3,6 +3,7 @@ import {assets} from './platform/http/assets.ts'
 import {body} from './platform/http/body.ts'
 import type {State} from './platform/http/context.ts'
 import {failures} from './platform/http/failures.ts'
+import {sayFileLimit} from './platform/http/file-limit.ts'
 import {health} from './platform/http/health.ts'
 import {begin, logged} from './platform/http/request.ts'
 import {onlyHere, sameOrigin, securityHeaders} from './platform/http/security.ts'
@@ -27,6 +28,7 @@ export function createApp(parts: Parts): Koa<State> {
   for (const {passes} of parts.slices) if (passes) app.use(passes(parts))
   app.use(publicRoutesOf(parts).routes() as Koa.Middleware<State>)
   app.use(signedIn())
+  app.use(sayFileLimit(parts))
   app.use(pages(parts))
   app.on('error', (err) => parts.log.error({err}))
   return app

@@ -68,22 +68,55 @@ function send(form) {
   request.send(new FormData(form))
 }
 
-// A file that is too large is refused as soon as it is chosen; the browser sends no form with an invalid field.
-document.addEventListener('change', ({target: input}) => {
-  if (!input.matches('[data-most-bytes]')) return
-  const isOver = [...input.files].some(({size}) => size > Number(input.dataset.mostBytes))
+const megabyte = 1024 * 1024
+
+/** What is wrong with the chosen files, or nothing. */
+function overLimit({files, dataset}, field) {
+  const office = Number(field.querySelector('[data-megabytes]')?.textContent) * megabyte
+  const most = office || Number(dataset.mostBytes)
+  const said = [...files]
+    .filter(({size}) => size > most)
+    .map(({name, size}) => {
+      const values = {name, size: Math.ceil((size * 10) / megabyte) / 10, most: most / megabyte}
+      return dataset.tooLarge.replace(/\[(\w+)\]/g, (_, key) => values[key])
+    })
+  return files.length > Number(dataset.mostFiles) ? dataset.tooMany : said.join(' · ')
+}
+
+/** Many a .xls is a web page, to which the lower limit does not apply. */
+async function isLargeBinary({files: [file], dataset}) {
+  if (!(file?.size > Number(dataset.binaryBytes))) return false
+  const start = new DataView(await file.slice(0, 4).arrayBuffer())
+  return /\.xlsb$/i.test(file.name) || (/\.xls$/i.test(file.name) && start.getUint32(0) === 0xd0cf11e0)
+}
+
+function sayAt(input, problem) {
   const field = input.closest('.field')
   const id = `${input.id}-error`
-  input.setCustomValidity(isOver ? input.dataset.tooLarge : '')
-  input.setAttribute('aria-invalid', isOver)
-  field.classList.toggle('has-error', isOver)
+  input.setCustomValidity(problem)
+  input.setAttribute('aria-invalid', problem !== '')
+  field.classList.toggle('has-error', problem !== '')
+  field.querySelector('[data-unchoose]').hidden = problem === ''
   document.getElementById(id)?.remove()
-  const error = {id, className: 'field-error', role: 'alert', textContent: input.dataset.tooLarge}
-  if (isOver) field.append(Object.assign(document.createElement('p'), error))
-  input.setAttribute(
-    'aria-describedby',
-    [`${input.id}-help`, id].filter((each) => document.getElementById(each)).join(' '),
-  )
+  const error = {id, className: 'field-error', role: 'alert', textContent: problem}
+  if (problem) input.after(Object.assign(document.createElement('p'), error))
+  const describing = [`${input.id}-help`, `${input.id}-limit`, id].filter((each) => document.getElementById(each))
+  input.setAttribute('aria-describedby', describing.join(' '))
+}
+
+// Files over a limit are refused as soon as they are chosen; the browser sends no form with an invalid field.
+document.addEventListener('change', async ({target: input}) => {
+  if (!input.matches('[data-most-bytes]')) return
+  sayAt(input, overLimit(input, input.closest('.field')))
+  if (await isLargeBinary(input)) sayAt(input, input.dataset.binaryTooLarge)
+})
+
+document.addEventListener('click', ({target}) => {
+  const input = target.closest('[data-unchoose]')?.closest('.field').querySelector('input')
+  if (!input) return
+  input.value = ''
+  sayAt(input, '')
+  input.focus()
 })
 
 document.addEventListener('submit', (event) => {

@@ -1,6 +1,7 @@
 // What every middleware and route finds in `ctx.state`.
 import type {RouterContext} from '@koa/router'
 import type {Lang} from '../messages/index.ts'
+import type {Refusal} from '../refusal.ts'
 import type {Caller} from '../work.ts'
 
 /** An uploaded file. The name is only what the sender says; the kind is found from the content. */
@@ -17,6 +18,8 @@ export type State = {
   /** The fields that were sent; a field sent several times is a list. */
   body: Record<string, string | string[]>
   uploads: Upload[]
+  /** Why the files that were sent were not read. The fields were, so that the form can be shown with them. */
+  unread?: Refusal
   /** Answers a GET of another address within the same request. */
   dispatch(ctx: Ctx): Promise<void>
 }

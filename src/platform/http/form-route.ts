@@ -43,21 +43,23 @@ export function actionRoute(router: Routes, path: string, submit: FormRoute['sub
   router.post(path, (ctx) => sendForm(ctx as Ctx, {submit}))
 }
 
-/** Refusals that the person can do something about in the form itself. */
-const shownOverForm = new Set<RefusalKind>(['invalid', 'conflict', 'too-many', 'busy'])
+/** Refusals of no single field that the person can do something about in the form itself. */
+const shownOverForm = new Set<RefusalKind>(['conflict', 'too-many', 'busy'])
 
 async function sendForm(ctx: Ctx, {show, submit}: Pick<FormRoute, 'submit'> & Partial<Pick<FormRoute, 'show'>>) {
   try {
+    if (ctx.state.unread) throw ctx.state.unread
     const after = await submit(ctx)
     if (after) await done(ctx, after.location, after.said, after.created)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     if (typeof error.detail.location === 'string') return done(ctx, error.detail.location)
-    if (!show || !shownOverForm.has(error.kind) || wantsJson(ctx)) throw error
+    const atFields = error.kind === 'invalid' || error === ctx.state.unread
+    if (!show || !(atFields || shownOverForm.has(error.kind)) || wantsJson(ctx)) throw error
     await show(ctx, {
       values: ctx.state.body,
       problems: error.problems,
-      refused: error.kind === 'invalid' ? null : error.told,
+      refused: atFields ? null : error.told,
       detail: error.detail,
       status: statusOf[error.kind],
     })

@@ -1,7 +1,7 @@
 // The view model of a form: each field with its label, what the person typed, and what is wrong with it.
 import type {Translate} from '../messages/index.ts'
 import type {Problem} from '../refusal.ts'
-import {uploadMegabytes} from './sent.ts'
+import {mostFiles, uploadMegabytes} from './sent.ts'
 
 export type FieldKind =
   | 'text'
@@ -41,6 +41,8 @@ export type FieldDefinition = {
   autocomplete?: string
   accept?: string
   multiple?: boolean
+  /** For a file that is no attachment: its own limits in MB, which its help says. `binaryMb` is for .xls and .xlsb. */
+  limits?: {mb: number; binaryMb: number}
   /** For a text field: suggestions, beside which anything else may be typed. */
   suggestions?: readonly string[]
 }
@@ -86,18 +88,27 @@ function optionsOf(field: FieldDefinition, chosen: readonly string[]) {
 const blankOf = ({kind, blank}: FieldDefinition, t: Translate) =>
   kind === 'select' && blank !== null ? t(blank ?? 'form.choose') : null
 
-/** Lets the browser refuse a file before it is sent, in the words that the server would use. */
-const limitOf = ({kind}: FieldDefinition, t: Translate) =>
-  kind === 'file' && {
-    mostBytes: uploadMegabytes * 1024 * 1024,
-    tooLarge: t('refusal.tooLarge', {megabytes: uploadMegabytes}),
+/** Lets the browser refuse a file before it is sent. The office's limit for attachments is added by `sayFileLimit`. */
+function limitOf({kind, limits}: FieldDefinition, t: Translate) {
+  if (kind !== 'file') return null
+  const megabytes = limits?.mb ?? uploadMegabytes
+  return {
+    isAttachment: !limits,
+    mostBytes: megabytes * 1024 * 1024,
+    binaryBytes: limits ? limits.binaryMb * 1024 * 1024 : null,
+    mostFiles,
+    tooLarge: t('refusal.tooLarge', {megabytes}),
+    binaryTooLarge: limits ? t('sheet.binaryTooLarge', {mb: limits.binaryMb}) : null,
   }
+}
 
 function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: Problem | undefined, t: Translate) {
   const id = idOf(field.name)
   const chosen = typed === null || typed === undefined ? [] : typeof typed === 'string' ? [typed] : typed
   const help = helpOf(field, t)
   const error = problem ? t(problem.message.key, problem.message.values) : null
+  const limit = limitOf(field, t)
+  const describing = [help && 'help', limit?.isAttachment && 'limit', error && 'error'].filter(Boolean)
   return {
     id,
     name: field.name,
@@ -107,7 +118,7 @@ function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: 
     label: t(field.label, field.values),
     help,
     error,
-    describedBy: [help && `${id}-help`, error && `${id}-error`].filter(Boolean).join(' '),
+    describedBy: describing.map((part) => `${id}-${part}`).join(' '),
     optional: field.optional ?? false,
     value: chosen[0] ?? '',
     checked: chosen.length > 0 && chosen[0] !== 'no' && chosen[0] !== '',
@@ -119,7 +130,7 @@ function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: 
     rows: field.rows ?? 4,
     autocomplete: field.autocomplete ?? null,
     accept: field.accept ?? null,
-    ...limitOf(field, t),
+    ...limit,
     multiple: field.multiple ?? false,
     suggestions: field.suggestions ?? [],
   }

@@ -1,27 +1,43 @@
 // Reads forms with files. Loaded with the first of them.
 import {Busboy} from '@fastify/busboy'
 import type {Context} from 'koa'
-import {Refusal} from '../refusal.ts'
+import {type Problem, Refusal} from '../refusal.ts'
 import type {State, Upload} from './context.ts'
-import {add, textLimit, tooLarge} from './sent.ts'
-
-const mostFiles = 20
+import {add, mostFiles, textLimit, tooLarge} from './sent.ts'
 
 /** Files beyond the limit are named, as far as anybody reads such a list. */
 const mostRead = 100
 
-const tooMany = (beyond: readonly string[]) =>
-  new Refusal('too-large', {
-    key: 'refusal.tooManyFiles',
-    values: {most: mostFiles, names: beyond.slice(0, 5).join(', ')},
-  })
+type Named = Omit<Upload, 'bytes'>
 
-/** @throws Refusal too-large, bad-request */
-export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<State, 'body' | 'uploads'>> {
+const namesOf = (files: readonly Named[]) =>
+  files
+    .slice(0, 5)
+    .map(({name}) => name)
+    .join(', ')
+
+function tooMany(beyond: readonly Named[]): Refusal {
+  const message = {key: 'refusal.tooManyFiles', values: {most: mostFiles, names: namesOf(beyond)}}
+  return new Refusal('too-large', message, [{field: beyond[0]?.field ?? '', message}])
+}
+
+/** The field's own limit, which may be lower than `megabytes`, stands beside it. */
+function overLimit(large: readonly Named[], megabytes: number): Refusal {
+  const problems = [...Map.groupBy(large, ({field}) => field)].map(
+    ([field, files]): Problem => ({field, message: {key: 'file.overLimit', values: {name: namesOf(files)}}}),
+  )
+  return new Refusal('too-large', tooLarge(megabytes).told, problems)
+}
+
+/**
+ * Files that are too large or too many are passed over, and the fields behind them still read.
+ * @throws Refusal too-large, bad-request
+ */
+export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<State, 'body' | 'uploads' | 'unread'>> {
   return new Promise((resolve, reject) => {
     const fields: State['body'] = Object.create(null)
     const uploads: Upload[] = []
-    const beyond: string[] = []
+    const [beyond, large]: [Named[], Named[]] = [[], []]
     let files = 0
     const stop = (refusal: unknown) => {
       ctx.req.unpipe(parser)
@@ -34,20 +50,22 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
     parser.on('field', (name, value, _nameCut, valueCut) => (valueCut ? stop(tooLarge(1)) : add(fields, name, value)))
     parser.on('file', (field, stream, name) => {
       if (name && ++files > mostFiles) {
-        beyond.push(name)
+        beyond.push({field, name})
         stream.resume()
         return
       }
       const chunks: Buffer[] = []
-      stream.on('data', (chunk: Buffer) => chunks.push(chunk))
-      stream.on('limit', () => stop(tooLarge(megabytes)))
+      stream.on('data', (chunk: Buffer) => large.length === 0 && chunks.push(chunk))
+      stream.on('limit', () => large.push({field, name}))
       stream.on('end', () => {
-        if (name && !stream.truncated) uploads.push({field, name, bytes: Buffer.concat(chunks)})
+        if (name && large.length === 0) uploads.push({field, name, bytes: Buffer.concat(chunks)})
       })
     })
-    const end = () => (beyond.length > 0 ? stop(tooMany(beyond)) : resolve({body: fields, uploads}))
     parser.on('filesLimit', () => stop(tooMany(beyond)))
-    parser.on('finish', end)
+    parser.on('finish', () => {
+      const unread = large.length > 0 ? overLimit(large, megabytes) : beyond.length > 0 ? tooMany(beyond) : null
+      resolve(unread ? {body: fields, uploads: [], unread} : {body: fields, uploads})
+    })
     parser.on('error', () => stop(new Refusal('bad-request', {key: 'refusal.bodyMultipart'})))
     ctx.req.pipe(parser)
   })

@@ -7,6 +7,9 @@ export const textLimit = 1024 * 1024
 /** The most that one file may have. */
 export const uploadMegabytes = 64
 
+/** The most files in one form. */
+export const mostFiles = 20
+
 export const tooLarge = (megabytes: number) => new Refusal('too-large', {key: 'refusal.tooLarge', values: {megabytes}})
 
 /** One more value of a field: half a million fit into a body, so what came before is never copied. */

@@ -18,7 +18,8 @@ import {type Sent, sentAddress} from './sent.ts'
 /** The field in which a table is sent, with its limits. */
 export function tableField(label: string, mostRows?: number): FieldDefinition {
   const {key: help, values = {}} = limitsSaid(mostRows)
-  return {name: 'file', kind: 'file', label, help, values, accept: acceptedSheets}
+  const limits = {mb: Number(values.mb), binaryMb: Number(values.binaryMb)}
+  return {name: 'file', kind: 'file', label, help, values, limits, accept: acceptedSheets}
 }
 
 export const fieldName = ({id}: Question): string => `a-${markOf(id).slice(0, 12)}`

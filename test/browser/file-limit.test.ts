@@ -1,0 +1,48 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {axe} from './checks.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+
+const megabyte = 1024 * 1024
+
+/** Chooses files of these sizes, which begin like an old workbook. */
+const choose = (page: Page, name: string, sizes: number[]) =>
+  page.evaluate(`{
+    const chosen = new DataTransfer()
+    for (const size of ${JSON.stringify(sizes)})
+      chosen.items.add(new File([new Uint8Array([0xd0, 0xcf, 0x11, 0xe0]), new Uint8Array(size - 4)], '${name}'))
+    const input = document.querySelector('[type=file]')
+    input.files = chosen.files
+    input.dispatchEvent(new Event('change', {bubbles: true}))
+  }`)
+
+test.serial('attachments over the limit of the office are never sent, and what was typed stays', async (t) => {
+  const page = await house().as('chief-auditor')
+  const sent: string[] = []
+  page.on('request', (request) => request.method() === 'POST' && sent.push(request.url()))
+  await page.goto('/audit/quality/standards/7.2/evidence/new')
+  await page.locator('[name=words]').fill('กฎบัตรที่ลงนามแล้ว')
+  await choose(page, 'สแกน.pdf', [10, 25 * megabyte + 1])
+  t.regex(await page.locator('.field-error').innerText(), /“สแกน\.pdf” มีขนาด 25\.1 MB .*\(25 MB\)/)
+  await page.locator('main button[type=submit]').click()
+  t.deepEqual(await axe(page), [])
+  await choose(page, 'ภาพ.jpg', Array(21).fill(10))
+  t.regex(await page.locator('.field-error').innerText(), /20 ไฟล์/)
+  await page.getByRole('button', {name: 'นำไฟล์ที่เลือกออก'}).click()
+  t.is(await page.locator('.field-error, input:invalid').count(), 0)
+  await choose(page, 'สแกน.pdf', [25 * megabyte])
+  t.is(await page.locator('.field-error, input:invalid').count(), 0)
+  t.is(await page.locator('[name=words]').inputValue(), 'กฎบัตรที่ลงนามแล้ว')
+  t.deepEqual(sent, [])
+})
+
+test.serial('a table has limits of its own, and an old workbook a lower one', async (t) => {
+  const page = await house().as('hr-officer')
+  await page.goto('/personnel/imports')
+  await choose(page, 'บุคลากร.xlsx', [26 * megabyte])
+  t.is(await page.locator('input:invalid').count(), 0)
+  await choose(page, 'บุคลากร.xls', [8 * megabyte + 1])
+  t.regex(await page.locator('.field-error').innerText(), /8 MB/)
+})
