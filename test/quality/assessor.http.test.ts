@@ -1,4 +1,5 @@
 import test from 'ava'
+import {conclude, score} from '../support/assessments.ts'
 import {assessedUnit, assessor, assessors, invited, selected} from '../support/assessors.ts'
 import {idIn, problemsOf, read, send} from '../support/audit-plans.ts'
 import {officialIn} from '../support/officials.ts'
@@ -129,4 +130,24 @@ test('notes are the assessor’s own: the unit finds neither them nor the page',
   t.is((await outsider.client.post(note.removal.action, {version: '1'})).status, 409)
   await send(t, outsider, note.removal.action, {version: '2'})
   t.is((await read(outsider, notes)).items.length, 0)
+})
+
+test('the report names who assessed', async (t) => {
+  const {chief, auditor, outsider, assessment} = await invited(t)
+  const named = async (address: string) =>
+    (await read(chief, `${address}/print`)).document.blocks[0].rows.filter(({label}: {label: string}) =>
+      label.includes('ผู้ประเมิน'),
+    )
+  await send(t, chief, `${assessment}/start`)
+  await score(t, outsider, assessment, '4')
+  await send(t, outsider, `${assessment}/draft`, {version: '2'})
+  await send(t, chief, `${assessment}/answers`, {})
+  await conclude(t, outsider, assessment)
+  t.deepEqual(await named(assessment), [
+    {label: 'หัวหน้าคณะผู้ประเมิน', value: 'นางสาวพิมพ์ใจ รัตนากร หัวหน้าหน่วยตรวจสอบภายใน หน่วยตรวจสอบภายในจังหวัดนครพนม'},
+  ])
+  const own = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
+  await score(t, auditor, own, '4')
+  await conclude(t, chief, own)
+  t.deepEqual(await named(own), [{label: 'ผู้ประเมิน', value: 'ผู้ตรวจสอบ'}])
 })

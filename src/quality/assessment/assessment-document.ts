@@ -1,6 +1,7 @@
 // The report of an assessment, for the governor and the Department. It is in Thai, as all official papers are.
 import {cell, figure, heading, lines, type PaperBlock, type PaperDocument} from '../../platform/decision/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import type {AssessorTable} from '../assessor/tables.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import type {Edition} from '../standard/standard.ts'
 import {isSelf} from './assessment.ts'
@@ -13,7 +14,11 @@ export type Reported = {
   by: Edition
   scores: readonly PracticeScoreTable[]
   actions: readonly ImprovementActionTable[]
+  /** Those from outside who stayed to the end. */
+  team: readonly Assessor[]
 }
+
+type Assessor = Pick<AssessorTable, 'name' | 'post' | 'office'> & {leads: boolean}
 
 export const assessorWords = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
   isSelf(row) ? 'หน่วยตรวจสอบภายในประเมินตนเอง' : `ประเมินโดย${externalKind(row.kind)?.name.th ?? row.kind}`
@@ -23,11 +28,12 @@ export const assessmentTitle = (row: QualityAssessmentTable): string =>
 
 const day = (given: string | null): string => (given ? formatDay(given, 'th', 'short') : '-')
 
-export function assessmentDocument({row, by, scores, actions}: Reported): PaperDocument {
+export function assessmentDocument(reported: Reported): PaperDocument {
+  const {row, by, scores, actions} = reported
   return {
     opening: `ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} (${assessorWords(row)}) ดังนี้`,
     blocks: [
-      {kind: 'facts', rows: factsOf({row, by, scores, actions})},
+      {kind: 'facts', rows: factsOf(reported)},
       ...lines(row.summary),
       heading('คะแนนรายมาตรฐาน'),
       {
@@ -46,10 +52,25 @@ export function assessmentDocument({row, by, scores, actions}: Reported): PaperD
 const periodOf = ({startsOn, completedOn}: QualityAssessmentTable): string =>
   startsOn === completedOn ? day(completedOn) : `${day(startsOn)} ถึง ${day(completedOn)}`
 
-function factsOf({row, by, scores}: Reported) {
+/** The unit's own assessors are those who scored. Where nobody from outside was registered, their body is named. */
+function assessorsOf({row, scores, team}: Reported) {
+  const label = 'ผู้ประเมิน'
+  if (isSelf(row)) return [{label, value: [...new Set(scores.map(({recordedByName}) => recordedByName))].join(', ')}]
+  if (team.length === 0) return [{label, value: externalKind(row.kind)?.name.th ?? row.kind}]
+  return team
+    .toSorted((a, b) => Number(b.leads) - Number(a.leads))
+    .map(({name, post, office, leads}) => ({
+      label: leads ? 'หัวหน้าคณะผู้ประเมิน' : label,
+      value: [name, post, office].filter(Boolean).join(' '),
+    }))
+}
+
+function factsOf(reported: Reported) {
+  const {row, by, scores} = reported
   const result = concluded(scores, by.scale)
   return [
     {label: 'มาตรฐานที่ใช้ประเมิน', value: by.name.th},
+    ...assessorsOf(reported),
     {label: 'ช่วงเวลาประเมิน', value: periodOf(row)},
     {label: 'ผลการประเมิน', value: result ? `${result.band.th} (ร้อยละ ${result.percent.toFixed(1)})` : '-'},
   ]
