@@ -42,11 +42,11 @@ export async function memoToGovernor(
   parts: Parts,
   db: Reader,
   {unitId, title, document}: Content,
-  {day, back}: {day: Day; back: string},
+  {day, back, letter = null}: {day: Day; back: string; letter?: string | null},
 ): Promise<Drawn> {
   const names = await officeNames(parts, db, unitId)
   const from = await letterheadOf(parts, db, unitId)
-  const sheet = memo({title, day, to: postOf('governor', names), from, document})
+  const sheet = memo({title, day, to: postOf('governor', names), from, document, letter})
   const model = {...sheet, signer: postOf('unit-head', names), back}
   return {model, named: [{kind: 'Unit', id: unitId, name: from}]}
 }

@@ -99,6 +99,8 @@ export type RecordKind = {
   names?(db: Reader, ids: string[], lang: Lang): Promise<Map<string, string>>
   /** For units: their names on a letterhead, where a group stands under the name of its office. */
   letterheads?(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>>
+  /** For a unit of this name: the title of its head, where it is known. */
+  headTitle?(db: Reader, id: string, name: string): Promise<string | null>
   /** Since when records have had their present names, for those that had another. */
   namedSince?(db: Reader, ids: string[], today: Day): Promise<Map<string, Day>>
   /**

@@ -280,6 +280,7 @@ test('the chief auditor discloses his own, with a safeguard and a letter; then h
   const {print} = linesOf(await read(governor, team), /หนึ่ง/)[0] as {print: string}
   const sheet = await governor.client.get(print)
   t.regex(sheet.text, /บันทึกข้อความ/)
+  t.regex(sheet.text, /ที่<\/strong> มห 0017\.6\/40</)
   t.regex(sheet.text, /ให้ผู้ตรวจสอบอื่นทำส่วนนั้น/)
   t.is((await governor.client.get(`${print}?as=word`)).headers.get('content-type'), wordType)
   for (const address of [print, `${print}?as=word`]) t.is((await auditor.client.get(address)).status, 404)

@@ -58,6 +58,7 @@ test('an assessment from outside is drafted, answered and concluded, and goes to
   const sent = {sentLetter: 'มห 0017.5/120', sentOn: '14/1/2570', version: String(version)}
   t.is((await chief.client.post(`${assessment}/sending`, sent)).status, 422, 'before it was reported')
   await send(t, chief, `${assessment}/sending`, {...sent, sentOn: '15/1/2570'})
+  t.true((await chief.client.get(`${assessment}/letter`)).text.includes('<span>ที่ มห 0017.5/120<'), 'its number')
   const cycle = (await read(chief, '/audit/quality/assessments')).cycle
   t.is(cycle.dueOn, '2032-01-15', 'five years later')
 })

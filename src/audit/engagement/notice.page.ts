@@ -6,7 +6,6 @@ import {type Named, type PaperForm, unkeptIn} from '../../platform/documents/ind
 import {translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
-import {headOf} from '../addressee.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementAddress} from './engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from './read-engagement.ts'
@@ -16,10 +15,10 @@ const words = translator('th')
 
 type Names = Awaited<ReturnType<typeof officeNames>>
 
-function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: Names) {
+function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: Names, to: string) {
   const day = engagement.notifiedOn ?? ''
   const slots = small.slot.flatMap(({fromDay, toDay}) => [fromDay, toDay].filter((each) => each !== null)).sort()
-  const [from, to] = [slots[0], slots.at(-1)]
+  const [from, until] = [slots[0], slots.at(-1)]
   const objectives = small.objective.map(({words: text}, at) => `${at + 1}. ${text ?? ''}`)
   return {
     title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
@@ -30,8 +29,8 @@ function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: 
     office: names.office,
     date: formatDay(day, 'th', 'long'),
     subject: 'แจ้งการเข้าตรวจสอบ',
-    to: headOf(engagement.agencyName),
-    opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${words(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${from && to ? ` ระหว่างวันที่ ${formatDay(from, 'th', 'long')} ถึงวันที่ ${formatDay(to, 'th', 'long')}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
+    to,
+    opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${words(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${from && until ? ` ระหว่างวันที่ ${formatDay(from, 'th', 'long')} ถึงวันที่ ${formatDay(until, 'th', 'long')}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
     objectives,
     scope: engagement.scope,
     team: teamOf(small, day).map(({whoName, more}) => `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}`),
@@ -49,10 +48,15 @@ export const noticeLetter: PaperForm = {
     if (!engagement?.notifiedOn) return null
     const file = await readEngagementFile(db, engagement, parts.clock.today())
     const names = await officeNames(parts, db, engagement.unitId)
-    return {model: noticeSheet(engagement, file, names), named: await partiesOf(parts, db, engagement)}
+    const to = await addresseeOf(parts, db, engagement)
+    return {model: noticeSheet(engagement, file, names, to), named: await partiesOf(parts, db, engagement)}
   },
   unkept: unkeptIn('audit-notice', 'engagement', 'notifiedOn'),
 }
+
+/** The head of the audited agency, by his title. */
+export const addresseeOf = async (parts: Parts, db: Reader, {agencyId}: Pick<EngagementRow, 'agencyId'>) =>
+  postOf('unit-head', await officeNames(parts, db, agencyId))
 
 /** The two units between which the audit's letters go. */
 export const partiesOf = (

@@ -2,11 +2,11 @@
 import {letterheadOf, memo, officeNames, type PaperDocument, postOf} from '../../platform/decision/index.ts'
 import {type PaperForm, unkeptIn} from '../../platform/documents/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
-import {headOf} from '../addressee.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
-import {partiesOf} from '../engagement/notice.page.ts'
+import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
 import {findingBlocks} from '../finding/finding.paper.ts'
 import {type FindingRow, findingsOf} from '../finding/finding.store.ts'
+import {distributionsOf} from './distribution.store.ts'
 import {reportAddress} from './report.ts'
 
 export const draftReportLetter: PaperForm = {
@@ -18,7 +18,15 @@ export const draftReportLetter: PaperForm = {
     const findings = (await findingsOf(db, id)).filter(({issuedOn}) => issuedOn !== null)
     const names = await officeNames(parts, db, engagement.unitId)
     const from = await letterheadOf(parts, db, engagement.unitId)
-    const sheet = memo({...draftLetter(engagement, findings, names.unit), day: engagement.draftIssuedOn, from})
+    const letter = (await distributionsOf(db, id)).find(({paper}) => paper === 'draft-report')?.letter ?? null
+    const to = await addresseeOf(parts, db, engagement)
+    const sheet = memo({
+      ...draftLetter(engagement, findings, names.unit),
+      to,
+      letter,
+      day: engagement.draftIssuedOn,
+      from,
+    })
     const model = {...sheet, signer: postOf('unit-head', names), back: reportAddress(id)}
     return {model, named: await partiesOf(parts, db, engagement)}
   },
@@ -33,5 +41,5 @@ function draftLetter(engagement: EngagementRow, findings: readonly FindingRow[],
     blocks: findings.flatMap(findingBlocks),
     closing: `จึงเรียนมาเพื่อโปรดแจ้งผลการพิจารณาเป็นรายข้อ ว่าเห็นด้วย เห็นด้วยบางส่วน หรือไม่เห็นด้วยพร้อมเหตุผล ตลอดจนการดำเนินการ ผู้รับผิดชอบ และกำหนดเวลา${due ? ` ภายในวันที่ ${formatDay(due, 'th', 'long')}` : ''} จะขอบคุณยิ่ง`,
   }
-  return {title: `ร่างรายงานผลการตรวจสอบ ${engagement.title}`, to: headOf(engagement.agencyName), document}
+  return {title: `ร่างรายงานผลการตรวจสอบ ${engagement.title}`, document}
 }

@@ -68,13 +68,12 @@ export function disclosureSheet(
       ...row.what.split(/\n+/).map((text) => ({kind: 'text' as const, text: text.trim()})),
       {kind: 'heading' as const, text: 'มาตรการที่ใช้รองรับ'},
       ...(row.safeguard ?? '').split(/\n+/).map((text) => ({kind: 'text' as const, text: text.trim()})),
-      {kind: 'facts' as const, rows: [{label: 'หนังสือที่', value: row.disclosureLetter ?? ''}]},
     ],
     closing: 'จึงเรียนมาเพื่อโปรดทราบ',
   }
   const day = row.disclosedOn ?? ''
   return {
-    ...memo({title, day, to, from, document}),
+    ...memo({title, day, to, from, document, letter: row.disclosureLetter}),
     signer: post,
     back: teamAddress(engagement.id),
   }

@@ -1,5 +1,6 @@
 import {canSome} from '../../platform/access/ability.ts'
 import type {RecordKind} from '../../platform/slice.ts'
+import {headTitleOf} from '../position/head-title.store.ts'
 import {unitIds, unitNames, unitsNamedSince} from './unit.store.ts'
 import {unitsAddress} from './unit.ts'
 import {unitLetterheads} from './unit-directory.ts'
@@ -12,5 +13,6 @@ export const unitRecord: RecordKind = {
   href: (id) => `${unitsAddress}/${id}`,
   names: unitNames,
   letterheads: unitLetterheads,
+  headTitle: headTitleOf,
   namedSince: unitsNamedSince,
 }

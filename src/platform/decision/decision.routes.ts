@@ -181,7 +181,7 @@ async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
   const model = printPage({
     decision,
     steps: await stepsOf(parts.db, decision.id),
-    names: {office: kept?.office ?? now.office, unit: kept?.unit ?? now.unit},
+    names: kept?.office && kept.unit ? {...kept, office: kept.office, unit: kept.unit} : now,
     from: kept?.letterhead ?? (await letterheadOf(parts, parts.db, unitId, proposedOn)),
     origin: parts.config.publicUrl ?? ctx.origin,
   })

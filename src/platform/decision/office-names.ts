@@ -11,7 +11,8 @@ export async function officeNames(
   unitId: string,
 ): Promise<Names> {
   const unit = (await unitRecord(slices)?.names?.(db, [unitId], 'th'))?.get(unitId) ?? ''
-  return {office: await readSetting(db, 'office.name', clock.today()), unit}
+  const unitHead = await unitRecord(slices)?.headTitle?.(db, unitId, unit)
+  return {office: await readSetting(db, 'office.name', clock.today()), unit, ...(unitHead && {unitHead})}
 }
 
 /** ส่วนราชการ: the unit whose letter it is, a group with the office it belongs to. */

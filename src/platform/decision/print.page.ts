@@ -57,12 +57,14 @@ export function printPage({decision, steps, names, from, origin}: Read) {
   }
 }
 
-type Memo = {title: string; day: string; to: string; from: string; document: PaperDocument}
+/** `letter`: its number, which is left open for the pen until it is known. */
+type Memo = {title: string; day: string; to: string; from: string; document: PaperDocument; letter?: string | null}
 
 /** บันทึกข้อความ: the head of an official memorandum with the paper under it; `from` is the letterhead of its unit. */
-export const memo = ({title, day, to, from, document}: Memo) => ({
+export const memo = ({title, day, to, from, document, letter = null}: Memo) => ({
   title,
   crumbs: [],
+  letter,
   from,
   date: formatDay(day, 'th', 'long'),
   to,

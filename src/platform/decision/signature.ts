@@ -2,15 +2,18 @@
 import type {Mandate, Office} from '../access/mandate.ts'
 import type {Capacity} from './tables.ts'
 
-/** `office` is the name of the Provincial Office ('สำนักงานจังหวัดมุกดาหาร'), `unit` that of the paper's unit. */
-export type Names = {office: string; unit: string}
+/**
+ * `office` is the name of the Provincial Office ('สำนักงานจังหวัดมุกดาหาร'), `unit` that of the paper's unit, `unitHead` the
+ * title of its head where he has one ('คลังจังหวัดมุกดาหาร').
+ */
+export type Names = {office: string; unit: string; unitHead?: string}
 
 /** The post as written under a signature: 'ผู้ว่าราชการจังหวัดมุกดาหาร'. */
-export function postOf(post: Office, {office, unit}: Names): string {
+export function postOf(post: Office, {office, unit, unitHead}: Names): string {
   const province = office.replace(/^สำนักงาน/, '')
   if (post === 'governor') return `ผู้ว่าราชการ${province}`
   if (post === 'deputy-governor') return `รองผู้ว่าราชการ${province}`
-  return post === 'head-of-office' ? `หัวหน้า${office}` : `หัวหน้า${unit}`
+  return post === 'head-of-office' ? `หัวหน้า${office}` : (unitHead ?? `หัวหน้า${unit}`)
 }
 
 const words: Record<Exclude<Capacity, 'holder'>, string> = {

@@ -16,6 +16,7 @@ export const paperElements: Readonly<Record<string, readonly string[]>> = {
     'slip-route',
     'slip-reference',
     'page-break',
+    'garuda-room',
   ],
   h2: ['paper-heading', 'slip-name'],
   h3: [],

@@ -23,6 +23,9 @@ export const lyingWidth = a4.height - lying.left - lying.right
 /** ย่อหน้า: where a paragraph of an official letter begins. */
 export const firstLine = cm(2.5)
 
+/** The garuda of a letter, an order or an announcement, which is on the office's own paper. */
+export const garuda = cm(3)
+
 export const typeface = 'TH Sarabun New'
 
 /** Half points. */

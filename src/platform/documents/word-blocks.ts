@@ -1,8 +1,16 @@
 // Turns the parts of a paper into Word's paragraphs and tables.
-import {AlignmentType, BorderStyle, HeadingLevel, type IParagraphOptions, Paragraph, TabStopType} from 'docx'
+import {
+  AlignmentType,
+  BorderStyle,
+  HeadingLevel,
+  type IParagraphOptions,
+  LineRuleType,
+  Paragraph,
+  TabStopType,
+} from 'docx'
 import {lengthOf} from './column-widths.ts'
 import {elementsIn, hasClass, type PaperElement, textOf} from './elements.ts'
-import {cm, firstLine, size as sizes} from './page-setup.ts'
+import {cm, firstLine, garuda, size as sizes} from './page-setup.ts'
 import {apart, linesOf, type Manner} from './word-runs.ts'
 import {type Block, besideEachOther, letterOf, narrowGap, tableOf} from './word-table.ts'
 
@@ -53,6 +61,7 @@ function divisionOf(node: PaperElement, place: Place): Block[] {
   const [name] = node.classes
   const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
   if (name === 'page-break') return [new Paragraph({pageBreakBefore: true, spacing: {after: 0}})]
+  if (name === 'garuda-room') return [new Paragraph({spacing: {line: garuda, lineRule: LineRuleType.EXACT}})]
   if (name === 'sign-line') return signature(node, place)
   if (name === 'sign-lines') return besideEachOther(elementsIn(node), 2, place.width, signatureInCell)
   if (name === 'slip-reference')

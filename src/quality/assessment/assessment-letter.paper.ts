@@ -22,7 +22,8 @@ export const assessmentLetter: PaperForm = {
     const names = await officeNames(parts, db, row.unitId)
     const from = await letterheadOf(parts, db, row.unitId)
     const document = {...content.document, closing: 'จึงเรียนมาเพื่อโปรดทราบ'}
-    const sheet = memo({...content, document, day: row.sentOn ?? parts.clock.today(), to: department, from})
+    const day = row.sentOn ?? parts.clock.today()
+    const sheet = memo({...content, document, day, to: department, from, letter: row.sentLetter})
     const model = {...sheet, signer: postOf('governor', names), back: assessmentAddress(id)}
     return {model, named: [{kind: 'Unit', id: row.unitId, name: from}]}
   },

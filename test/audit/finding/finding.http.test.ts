@@ -113,6 +113,7 @@ test('a serious finding starts the clock; the governor is told by letter within 
   t.notRegex(JSON.stringify(await read(chief, '/')), /findings\/urgent/)
   const memo = await governor.client.get(`${made}/urgent-report/print`)
   t.regex(memo.text, /รายงานด่วนข้อตรวจพบ/)
+  t.true(memo.text.includes(`ที่</strong> ${told.letter}<`), 'its number')
   await send(t, auditor, made, finding(agency, {severity: 'ต่ำ', version: '3'}))
   t.is((await rowOf(made)).seriousNotedOn, '2027-01-15', 'what was reported stays on record')
 })

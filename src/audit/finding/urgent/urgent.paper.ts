@@ -29,7 +29,7 @@ export const urgentLetter: PaperForm = {
       parts,
       db,
       {...urgentMemo(row, unitName), unitId: row.unitId},
-      {day, back: findingAddress(id)},
+      {day, back: findingAddress(id), letter: row.seriousLetter},
     )
   },
   unkept: unkeptIn('serious-finding', 'finding', 'seriousReportedOn'),

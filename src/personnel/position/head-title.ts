@@ -1,0 +1,51 @@
+// What the head of a unit is called in a letter and under his signature.
+import {directingRank} from '../official/tenure/index.ts'
+
+export type Titled = {title: string; positionType: string | null; positionLevel: string | null}
+
+/** Heads whose title follows from the beginning of their unit's name. */
+const byName: [unit: RegExp, title: string][] = [
+  [/^ที่ทำการปกครองจังหวัด/, 'ปลัดจังหวัด'],
+  [/^(ที่ทำการปกครอง|ที่ว่าการ)?อำเภอ/, 'นายอำเภอ'],
+]
+
+const area = /(จังหวัด|อำเภอ)$/
+
+/** Deputies, heads of a part, and lines of work that name no office. */
+const noHead = /^(รอง|ผู้ช่วย|นักปกครอง|นักบริหาร|(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|งาน))/
+
+/** Registers write the office and the line of work together: `ผู้อำนวยการ (คลังจังหวัด)`. */
+function officeIn(written: string): string {
+  const parts = written.split(/[()]/).map((part) => part.trim())
+  const title = parts.find((part) => /จังหวัด|อำเภอ/.test(part)) ?? parts[0] ?? ''
+  return title.replace(/^ผู้อำนวยการ(เฉพาะด้าน.*|(ระดับ)?(ต้น|สูง))$/, 'ผู้อำนวยการ')
+}
+
+/** Adds the place, which most titles leave to the name of their unit. */
+function placed(title: string, unit: string): string {
+  if (title === 'ผู้อำนวยการ') return title + unit
+  const word = area.exec(title)?.[0]
+  if (word) return title + (unit.split(word)[1]?.trim().split(' ')[0] ?? '')
+  const shortestShared = 4
+  for (let length = unit.length; length >= shortestShared; length--)
+    if (title.endsWith(unit.slice(0, length))) return title + unit.slice(length)
+  return title
+}
+
+/**
+ * The title of the highest post that directs a unit, or of the post that the unit is named after (`สถิติจังหวัด`). Null
+ * where neither the posts nor the unit's name tell.
+ */
+export function headTitle(unit: string, posts: readonly Titled[]): string | null {
+  const [head] = posts
+    .map((post) => {
+      const title = officeIn(post.title)
+      const isNamedAfter = area.test(title) && unit.includes(title)
+      return {title, rank: directingRank(post) + (isNamedAfter ? 0.5 : 0)}
+    })
+    .filter(({title, rank}) => rank > 0 && title !== '' && !noHead.test(title))
+    .sort((a, b) => b.rank - a.rank)
+  if (head) return placed(head.title, unit)
+  const [pattern, title] = byName.find(([each]) => each.test(unit)) ?? []
+  return pattern && title ? unit.replace(pattern, title) : null
+}
