@@ -4,6 +4,7 @@ import type {Recorded} from '../paper-columns.ts'
 declare module '../../platform/db/database.ts' {
   interface Database {
     finding: FindingTable
+    findingEdition: FindingEditionTable
     findingResponse: FindingResponseTable
     followUp: FollowUpTable
     sourceReply: SourceReplyTable
@@ -21,7 +22,8 @@ export type FindingState = 'draft' | 'issued' | 'responded' | 'in-progress' | 'c
  * satang. The agency sees it from `issuedOn`. The follow-up: `percent` is the agency's latest figure, without a completion
  * that waits for its head; `doneAwaitsHeadOn`, its contact reported it as put right, which its head has yet to confirm;
  * `doneReportedOn`, the agency reported it as put right; `extensionAskedOn`, a request for more time is waiting;
- * `verifiedOn`, an auditor confirmed that it was put right.
+ * `verifiedOn`, an auditor confirmed that it was put right. Null until it is amended: `edition`; `answerDueOn`, the
+ * agency's time to answer that edition; `reissuedOn`, the last amendment that came before its first answer.
  */
 export type FindingTable = Recorded & {
   id: string
@@ -55,6 +57,9 @@ export type FindingTable = Recorded & {
   seriousLetter: string | null
   state: FindingState
   issuedOn: string | null
+  edition: number | null
+  answerDueOn: string | null
+  reissuedOn: string | null
   respondedOn: string | null
   lastFollowedUpOn: string | null
   closedOn: string | null
@@ -68,8 +73,32 @@ export type FindingTable = Recorded & {
 }
 
 /**
+ * An amendment or the withdrawal of an issued finding. It is `proposed` until a second person issues or drops it, and
+ * `with-governor` where that person is the governor. `content` is JSON: the finding as it stood, and what changes.
+ */
+export type FindingEditionTable = Recorded & {
+  id: string
+  findingId: string
+  edition: number
+  kind: 'amendment' | 'withdrawal'
+  reason: string
+  content: string
+  answerDays: number | null
+  state: 'proposed' | 'with-governor' | 'issued' | 'dropped'
+  proposedBy: string | null
+  proposedOn: string
+  endedOn: string | null
+  endedByName: string | null
+  way: 'colleague' | 'second-look' | 'governor' | null
+  letter: string | null
+  droppedWords: string | null
+  version: number
+}
+
+/**
  * The agency's response to a finding. It counts once the head of the agency has confirmed it; until then he can return
- * it.
+ * it. `edition` is the finding's edition that it answers, null for the first; `reply` is what the auditors say to it;
+ * `reportedOn`, it went to the governor in a report.
  */
 export type FindingResponseTable = {
   id: string
@@ -87,6 +116,11 @@ export type FindingResponseTable = {
   returnedByName: string | null
   returnedOn: string | null
   returnedWords: string | null
+  edition: number | null
+  reply: string | null
+  repliedOn: string | null
+  repliedByName: string | null
+  reportedOn: string | null
   recordedAt: string
   version: number
 }
@@ -103,6 +137,8 @@ export type FollowUpKind =
   | 'not-verified'
   | 'closed'
   | 'reopened'
+  | 'amended'
+  | 'withdrawn'
 
 /** The history of a finding since its issue. Rows are only added. */
 export type FollowUpTable = Recorded & {

@@ -43,7 +43,10 @@ export type WorkingPaperTable = Recorded & {
   version: number
 }
 
-/** A file of a working paper. A replaced file is kept and points to its replacement. */
+/**
+ * A file of a working paper. A replaced file is kept and points to its replacement. With an `origin`, the file is one
+ * that an agency sent and stays with that record; `originWords` say who sent it, when, and with what.
+ */
 export type EvidenceTable = Recorded & {
   id: string
   engagementId: string
@@ -55,6 +58,8 @@ export type EvidenceTable = Recorded & {
   replacesId: string | null
   replacedById: string | null
   sha256: string
+  origin: 'answer' | 'delivery' | 'progress' | null
+  originWords: string | null
 }
 
 /** A reviewer's note, the preparer's answer, and when the note was cleared. */
