@@ -1,6 +1,7 @@
 // One row for each fiscal year of a unit's universe, so that pages and lists need not count.
 import type {Reader, Writer} from '../platform/db/database.ts'
 import {newId} from '../platform/ids.ts'
+import type {Listener} from '../platform/work.ts'
 import {insertAssessment, lockedAssessment} from './risk/risk-assessment.store.ts'
 import type {RiskAssessmentTable} from './tables.ts'
 
@@ -51,3 +52,15 @@ export const stampYears = (db: Writer, unitId: string, fromYear: number) =>
     .where('unitId', '=', unitId)
     .where('fiscalYear', '>=', fromYear)
     .execute()
+
+/** Engagements, findings and approved plans make the track records, which the lists of every year show. */
+export const stampOnAudits: Listener = {
+  hears: ['Engagement', 'Finding', 'AnnualAuditPlan'],
+  async listen({db}, events) {
+    if (events.every(({type}) => /\.(viewed|exported|printed|downloaded)$/.test(type))) return
+    await db
+      .updateTable('riskAssessment')
+      .set((row) => ({stamp: row('stamp', '+', 1)}))
+      .execute()
+  },
+}

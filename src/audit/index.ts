@@ -5,6 +5,7 @@ import type {Slice} from '../platform/slice.ts'
 import {abilities} from './abilities.ts'
 import {annualReportMatter} from './annual-report/annual-report.ts'
 import {auditAddress} from './audit-tabs.ts'
+import {stampOnAudits} from './audit-year.store.ts'
 import {noticesAddress} from './auditee/notice.ts'
 import {charterMatter} from './charter/audit-charter.ts'
 import {judgedCharter} from './charter/charter-judged.ts'
@@ -80,7 +81,7 @@ export const audit: Slice = {
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   panels: later(async () => (await import('./finding/follow-up/follow-up.page.ts')).followUpPanels),
   offers: {Finding: offeredFindings},
-  listeners: [{hears: ['Finding'], listen: forgetFindingCounts}],
+  listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
   jobs: {
     'audit.renew-keys': later(async () => (await import('./renew-keys.ts')).renewAuditKeys),
     [exportFindingsJob]: exportJob(later(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),

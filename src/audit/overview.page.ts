@@ -6,7 +6,7 @@ import {auditAddress, auditTabs} from './audit-tabs.ts'
 import {charterAddress, chartersAddress} from './charter/audit-charter.ts'
 import {planAddress, plansAddress} from './plan/annual-audit-plan.ts'
 import type {PageReader} from './reader.ts'
-import {riskAddress} from './risk/risk-assessment.ts'
+import {notWhole, riskAddress} from './risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, AuditCharterTable, PlanEditionTable, RiskAssessmentTable} from './tables.ts'
 import {universeAddress} from './universe/auditable.ts'
 import {yearLinks} from './universe/universe.page.ts'
@@ -76,10 +76,10 @@ function stepsOf(read: OverviewRead, lang: PageReader['lang'], t: Translate): St
     step('universe', things > 0, `${universeAddress}?year=${year}`, t('audit.overview.things', {count: things})),
     step(
       'risk',
-      concluded !== null,
+      concluded !== null && assessed === things,
       `${riskAddress}?year=${year}`,
       concluded
-        ? t('audit.overview.concluded', {day: concluded})
+        ? [t('audit.overview.concluded', {day: concluded}), notWhole(assessment, t)].filter(Boolean).join(' · ')
         : t('audit.risk.progress', {count: assessed, of: things}),
     ),
     step(

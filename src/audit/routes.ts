@@ -25,12 +25,15 @@ import {distributionRoutes} from './report/distribution.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {requestRoutes} from './request/document-request.routes.ts'
 import {riskRoutes} from './risk/risk-assessment.routes.ts'
+import {riskCarryRoutes} from './risk/risk-carry.routes.ts'
+import {riskGridRoutes} from './risk/risk-grid.routes.ts'
 import {scheduleRoutes} from './schedule/schedule.routes.ts'
 import {hoursRoutes} from './schedule/work-hours.routes.ts'
 import {auditorKinRoutes} from './team/auditor-kin.routes.ts'
 import {teamRoutes} from './team/team.routes.ts'
 import {universeRoutes} from './universe/auditable.routes.ts'
 import {officeDutyRoutes} from './universe/office-duties.routes.ts'
+import {trackRecordRoutes} from './universe/track-record.routes.ts'
 import {universeImportRoutes} from './universe/universe-import.routes.ts'
 
 /** All pages of the slice. The first address that matches is used. */
@@ -40,8 +43,11 @@ export const routes: DefinePages = (router, parts) => {
   planRoutes(router, parts)
   universeImportRoutes(router, parts)
   riskRoutes(router, parts)
+  riskGridRoutes(router, parts)
+  riskCarryRoutes(router, parts)
   officeDutyRoutes(router, parts)
   universeRoutes(router, parts)
+  trackRecordRoutes(router, parts)
   charterRoutes(router, parts)
   longTermPlanRoutes(router, parts)
   longTermItemRoutes(router, parts)

@@ -10,6 +10,7 @@ declare module '../platform/db/database.ts' {
     auditCharterReview: AuditCharterReviewTable
     planningBasis: PlanningBasisTable
     auditable: AuditableTable
+    auditTie: {id: string; auditableId: string; engagementId: string}
     riskOpinion: RiskOpinionTable
     universeImport: UniverseImportTable
     riskAssessment: RiskAssessmentTable
@@ -84,7 +85,11 @@ export type PlanningBasisTable = Recorded & {
   reason: string
 }
 
-/** One item of a fiscal year's audit universe. Amounts are in satang, risk in hundredths. */
+/**
+ * One item of a fiscal year's audit universe. Amounts are in satang, risk in hundredths. `lastAuditedOn` and
+ * `openFindings` are what was typed; its track record adds the unit's own audits. `originId`: the first of a line of
+ * copies. `carried...`: nobody scored it this year, and its risk is that of an earlier one.
+ */
 export type AuditableTable = Recorded & {
   id: string
   unitId: string
@@ -102,6 +107,9 @@ export type AuditableTable = Recorded & {
   lastAuditedOn: string | null
   openFindings: number
   copiedFrom: string | null
+  originId: string | null
+  carriedFromYear: number | null
+  carriedReason: string | null
   lastRisk: number | null
   risk: number | null
   assessors: number

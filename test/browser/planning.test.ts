@@ -106,6 +106,10 @@ test.serial(
     await score(auditor, dam, '3')
 
     await chief.goto('/audit/risk?year=2571')
+    t.is(await link(chief, 'สรุปผลการประเมิน').count(), 0, 'eleven have no score')
+    await link(chief, 'ใช้คะแนนครั้งก่อนต่อ').click()
+    await box(chief, 'เหตุผล').fill('งานและผู้รับผิดชอบไม่เปลี่ยน')
+    await button(chief, 'ใช้คะแนนครั้งก่อนต่อ').click()
     await link(chief, 'สรุปผลการประเมิน').click()
     await box(chief, 'สรุปผล').fill('สองโครงการเสี่ยงสูง')
     await button(chief, 'สรุปผลการประเมิน').click()
@@ -120,10 +124,12 @@ test.serial(
     const left = auditor.locator('#left-out')
     await left.locator('tr', {hasText: road}).getByRole('link', {name: 'ใส่ในแผน'}).click()
     await addAudit(auditor)
-    await left.locator('tr', {hasText: dam}).getByRole('link', {name: 'ระบุเหตุผล'}).click()
-    await box(auditor, 'เหตุผล').fill('สตง. ตรวจในปีนี้')
-    await button(auditor, 'บันทึกเหตุผล').click()
-    await left.getByText('สตง. ตรวจในปีนี้').waitFor()
+    for (let explained = 0; (await left.getByText('ยังไม่ได้ระบุเหตุผล').count()) > 0; explained++) {
+      await left.locator('tr', {hasText: 'ยังไม่ได้ระบุเหตุผล'}).getByRole('link', {name: 'ระบุเหตุผล'}).first().click()
+      await box(auditor, 'เหตุผล').fill('สตง. ตรวจในปีนี้')
+      await button(auditor, 'บันทึกเหตุผล').click()
+      await left.getByText('สตง. ตรวจในปีนี้').nth(explained).waitFor()
+    }
     t.is(await link(auditor, 'เสนอพิจารณา').count(), 0, 'the head proposes')
 
     await chief.goto(plan)
@@ -133,8 +139,12 @@ test.serial(
     await chief.goto(plan)
     await chief.getByText('ฉบับร่าง', {exact: true}).first().waitFor()
     await link(chief, 'เพิ่มรายการตรวจสอบ').click()
-    await box(chief, 'เรื่องที่ตรวจสอบ').fill('ตรวจการใช้รถราชการ')
-    await choose(chief, 'หน่วยรับตรวจ', 'ที่ทำการปกครองจังหวัดมุกดาหาร')
+    for (const subject of ['ขยะต้นทาง', 'รถราชการ']) {
+      await chief.getByRole('combobox', {name: 'เรื่องในขอบเขตงานตรวจสอบ'}).fill(subject)
+      await chief.getByRole('option', {name: subject}).click()
+    }
+    t.is(await box(chief, 'เรื่องที่ตรวจสอบ').inputValue(), 'การใช้และบำรุงรักษารถราชการ')
+    t.is(await chief.getByRole('combobox', {name: 'หน่วยรับตรวจ'}).inputValue(), 'ที่ทำการปกครองจังหวัดมุกดาหาร')
     await addAudit(chief)
     await propose(chief)
     await decide(governor, 'อนุมัติ')

@@ -110,6 +110,9 @@ function enhance(select) {
   select.hidden = true
   frame.append(box.input, box.list, select)
   box.input.value = chosenText(box)
+  select.addEventListener('change', () => {
+    box.input.value = chosenText(box)
+  })
   box.input.addEventListener('input', () => show(box, box.input.value.trim()))
   box.input.addEventListener('click', () => show(box, ''))
   box.input.addEventListener('blur', () => leave(box))

@@ -7,12 +7,12 @@ import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {idPattern} from '../../platform/ids.ts'
 import {panelsOf} from '../../platform/panels.ts'
-import {forbidden, notFound} from '../../platform/refusal.ts'
+import {conflict, forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
 import {ownAuditUnit} from '../own-unit.ts'
-import {paperRefs, proposalForm} from '../paper-refs.ts'
+import {paperRefs, proposalForm, returnedNotice} from '../paper-refs.ts'
 import {readerOf} from '../reader.ts'
 import type {AuditCharterTable} from '../tables.ts'
 import {draftCharter, editCharter, proposeCharter, publishCharter, reviewCharter} from './audit-charter.actions.ts'
@@ -123,6 +123,7 @@ async function showForm(ctx: Ctx, parts: Parts, key: 'edit' | 'publication' | 'r
 async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const row = await charterOf(ctx, parts)
   if (!can(ctx.state.caller.ability, 'propose', 'AuditCharter', row)) throw forbidden()
+  if (given.values === null && row.state !== 'draft') throw conflict('audit.problem.notADraft')
   const t = wordsFor(ctx)
   const back = charterAddress(row.id)
   const name = t('audit.charter.edition', {edition: row.edition})
@@ -130,7 +131,13 @@ async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void>
     {label: t('audit.charter.one'), href: chartersAddress},
     {label: name, href: back},
   ]
-  show(ctx, parts, 'form', proposalForm({name, back, above, routes: charterPaper.routes}, given, t), given.status)
+  const page = {
+    ...proposalForm({name, back, above, routes: charterPaper.routes}, given, t),
+    returned: returnedNotice(await paperRefs(parts.db, 'AuditCharter', row.id), row.state === 'draft', t),
+    against: null,
+    panels: await panelsOf(parts, ctx.state.caller, {subject: 'AuditCharter', id: row.id}, ctx.state.lang),
+  }
+  show(ctx, parts, 'audit/proposal', page, given.status)
 }
 
 async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {

@@ -11,18 +11,18 @@ import {addDays, type Day} from '../../platform/thai/day.ts'
 import {fiscalYearOf, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
 import type {Work} from '../../platform/work.ts'
 import {agencies} from '../agencies.ts'
-import {auditUnits, visibleAuditors} from '../auditor/auditor.store.ts'
+import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {draftCharter, proposeCharter, publishCharter, reviewCharter} from '../charter/audit-charter.actions.ts'
 import {draftLongTermPlan, proposeLongTermPlan} from '../long-term-plan/long-term-audit-plan.actions.ts'
 import {addLongTermItem} from '../long-term-plan/long-term-item.actions.ts'
 import {makePlan, proposePlan, publishPlan} from '../plan/annual-audit-plan.actions.ts'
 import {addItem, leaveOut} from '../plan/plan-item.actions.ts'
-import {concludeAssessment, giveOpinion} from '../risk/risk-assessment.actions.ts'
 import {addAuditable, copyFromLastYear} from '../universe/auditable.actions.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {type Acting, actingOn} from './acting.ts'
+import {assess, unitOf} from './risks.ts'
 import {signedSlip} from './signed-slip.ts'
-import {audits, charterText, factorOrder, things} from './things.ts'
+import {audits, charterText, things} from './things.ts'
 
 const approve = {outcome: 'approve', words: null, returnTo: null, version: 1} as const
 
@@ -42,8 +42,6 @@ export async function planning(parts: Parts): Promise<void> {
   await assess(parts, year, before(year, 40))
   await late(parts, year)
 }
-
-const unitOf = async (work: Work): Promise<string> => (await auditUnits(work.db))[0]?.id ?? ''
 
 async function charter(parts: Parts, year: number): Promise<void> {
   const drafted = addDays(fiscalYearStart(year - 1), 60)
@@ -75,7 +73,7 @@ async function longTerm(parts: Parts, year: number): Promise<void> {
       const {agency, name, reason} = things[thing] ?? {agency: '', name: '', reason: ''}
       const agencyId = known.find((each) => each.name === agency)?.id ?? ''
       const years = [fromYear + (thing % 2), fromYear + 2 + (thing % 2)]
-      await addLongTermItem(work, id, {what: name, agencyId, kind, years, why: reason})
+      await addLongTermItem(work, id, {what: name, agencyId, auditableId: null, kind, years, why: reason})
     }
     return proposeLongTermPlan(work, then, id, {route: 'governor', note: null})
   })
@@ -102,32 +100,6 @@ async function gather(act: Acting, year: number, how: 'typed' | 'copied'): Promi
         openFindings: null,
       })
   })
-}
-
-/** Two auditors score each item. Risks become lower over the years as items are audited. */
-async function assess(parts: Parts, year: number, day: Day): Promise<void> {
-  const act = actingOn(parts, day)
-  const years = fiscalYearOf(parts.clock.today()) - year
-  for (const account of ['chief-auditor', 'auditor'] as const)
-    await act(account, async (work) => {
-      for (const row of await auditablesOfYear(work.db, await unitOf(work), year)) {
-        const thing = things.find(({name}) => name === row.name)
-        if (!thing) continue
-        const scores = thing.scores[account].map((score, at) =>
-          years > 0 && at === 1 && score < 3 ? score + 1 : score,
-        )
-        const byFactor = Object.fromEntries(factorOrder.map((key, at) => [key, scores[at] ?? 1]))
-        const given = byFactor as Record<(typeof factorOrder)[number], number>
-        await giveOpinion(work, row.id, {...given, reason: thing.reason, evidence: null})
-      }
-    })
-  const concluded = addDays(day, 7)
-  await actingOn(parts, concluded)('chief-auditor', async (work) =>
-    concludeAssessment(work, await unitOf(work), {
-      year,
-      summary: 'เรื่องที่มีความเสี่ยงสูงเป็นโครงการวงเงินสูง การจัดซื้อเวชภัณฑ์ และเงินทดรองราชการ',
-    }),
-  )
 }
 
 /** A plan with its items. High risks that it leaves out are explained, except one in the latest year. */

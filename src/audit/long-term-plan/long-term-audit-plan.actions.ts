@@ -121,11 +121,12 @@ export async function nextLongTermEdition(work: Work, id: string): Promise<strin
   const planId = await longTermPlans.add(work, 'draft', next, 'edition-begun', {after: {copiedItems: copied.length}})
   await items.insertAll(
     work,
-    copied.map(({position, what, agencyId, kind, years, why}) => ({
+    copied.map(({position, what, agencyId, auditableId, kind, years, why}) => ({
       planId,
       position,
       what,
       agencyId,
+      auditableId,
       kind,
       years,
       why,

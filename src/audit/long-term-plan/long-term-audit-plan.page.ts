@@ -21,7 +21,7 @@ import {
   yearsOf,
 } from './long-term-audit-plan.ts'
 import type {LongTermItem} from './long-term-item.store.ts'
-import {matrixOf} from './long-term-matrix.page.ts'
+import {matrixOf, type TrackedItem} from './long-term-matrix.page.ts'
 
 export const longTermName = ({fromYear, toYear}: LongTermAuditPlanTable, t: Translate) =>
   t('audit.longTerm.name', {from: fromYear, to: toYear})
@@ -72,7 +72,7 @@ export function longTermPlansPage(rows: (LongTermAuditPlanTable & {items: number
 
 type Read = {
   row: LongTermAuditPlanTable
-  items: LongTermItem[]
+  items: TrackedItem[]
   /** All editions that begin in the same first year. */
   editions: LongTermAuditPlanTable[]
   papers: PaperRef[]

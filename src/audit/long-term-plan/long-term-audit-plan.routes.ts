@@ -10,8 +10,9 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
 import {ownAuditUnit} from '../own-unit.ts'
-import {paperRefs, proposalForm} from '../paper-refs.ts'
+import {paperRefs, proposalForm, returnedNotice} from '../paper-refs.ts'
 import {readerOf} from '../reader.ts'
+import {readTrackRecords} from '../universe/track-record.store.ts'
 import {
   draftLongTermPlan,
   editLongTermPlan,
@@ -25,6 +26,7 @@ import {longTermPlanAddress, longTermPlanInput, longTermPlansAddress, whyNotProp
 import {longTermPlanForm} from './long-term-form.page.ts'
 import {itemsOf} from './long-term-item.store.ts'
 import {longTermDraftOf, longTermPlanOf} from './long-term-plan-of.routes.ts'
+import {subjectOf, subjectsFor} from './long-term-subjects.store.ts'
 
 const one = `${longTermPlansAddress}/:id`
 
@@ -65,9 +67,15 @@ async function showPlans(ctx: Ctx, parts: Parts): Promise<void> {
 async function showPlan(ctx: Ctx, parts: Parts): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await longTermPlanOf(ctx, parts)
+  const items = await itemsOf(parts.db, row.id)
+  const things = await subjectsFor(parts.db, row, items)
+  const trackOf = await readTrackRecords(parts.db, row.unitId)
   const read = {
     row,
-    items: await itemsOf(parts.db, row.id),
+    items: items.map((item) => {
+      const thing = subjectOf(item, things)
+      return {...item, track: thing ? trackOf(thing) : null}
+    }),
     editions: await editionsOf(parts.db, row),
     papers: await paperRefs(parts.db, 'LongTermAuditPlan', row.id),
     history: await timelineFor(parts, caller, 'LongTermAuditPlan', row.id, lang),
@@ -123,7 +131,8 @@ async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void>
   ]
   const refused = given.refused ?? whyNotProposed(await itemsOf(parts.db, row.id))
   const form = proposalForm({name, back, above, routes: longTermPaper.routes}, {...given, refused}, t)
-  show(ctx, parts, 'form', form, given.status)
+  const returned = returnedNotice(await paperRefs(parts.db, 'LongTermAuditPlan', row.id), row.state === 'draft', t)
+  show(ctx, parts, 'audit/proposal', {...form, returned, against: null, panels: []}, given.status)
 }
 
 async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {

@@ -43,6 +43,7 @@ export const longTermItemInput = (years: readonly number[]) =>
   z.object({
     what: requiredText(255),
     agencyId: requiredText(26),
+    auditableId: optionalText(26),
     kind: choice(auditKinds),
     years: choices(years.map(String))
       .refine((chosen) => chosen.length > 0, {message: 'form.tooFew', params: {min: 1}})

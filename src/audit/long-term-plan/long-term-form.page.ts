@@ -56,21 +56,22 @@ export function longTermPlanForm(row: LongTermAuditPlanTable | null, today: stri
   return formPage({...place, ...(row ? {version: row.version} : {})}, planFields, given, t, values)
 }
 
-type ItemForm = {plan: LongTermAuditPlanTable; item: LongTermItem | null; agencies: Agency[]}
+type ItemForm = {plan: LongTermAuditPlanTable; item: LongTermItem | null; agencies: Agency[]; subject: FieldDefinition}
 
 /** The form of a new or an existing item of a draft. */
-export function longTermItemForm({plan, item, agencies}: ItemForm, given: Given, t: Translate) {
+export function longTermItemForm({plan, item, agencies, subject}: ItemForm, given: Given, t: Translate) {
   const back = longTermPlanAddress(plan.id)
   const action = item ? itemAddress(plan.id, item.id) : `${back}/items`
   const values = item && {
     what: item.what,
     agencyId: item.agencyId,
+    auditableId: item.auditableId ?? '',
     kind: item.kind,
     years: itemYears(item).map(String),
     why: item.why ?? '',
   }
   const place = {...words(item ? 'itemEdit' : 'itemNew', t), above: above(plan, t), action, back}
-  const fields = itemFields(plan, item, agencies, t)
+  const fields = [{...subject, help: 'audit.longTerm.item.subjectHelp'}, ...itemFields(plan, item, agencies, t)]
   const page = formPage({...place, ...(item ? {version: item.version} : {})}, fields, given, t, values)
   if (!item) return {...page, removal: null}
   const remove = {

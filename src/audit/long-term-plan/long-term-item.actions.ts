@@ -1,7 +1,9 @@
-import {invalidField} from '../../platform/refusal.ts'
+import {invalid, invalidField} from '../../platform/refusal.ts'
 import type {Work} from '../../platform/work.ts'
 import {agencies} from '../agencies.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
+import {visibleAuditable} from '../universe/auditable.store.ts'
+import {agencyProblems} from '../universe/subject-choice.ts'
 import {longTermPlanFor} from './long-term-audit-plan.actions.ts'
 import {type LongTermItemInput, yearsOf} from './long-term-audit-plan.ts'
 import {items, itemsOf} from './long-term-item.store.ts'
@@ -13,20 +15,25 @@ import {items, itemsOf} from './long-term-item.store.ts'
 async function check(
   work: Work,
   plan: LongTermAuditPlanTable,
-  {agencyId, years}: LongTermItemInput,
+  {agencyId, auditableId, years}: LongTermItemInput,
   was: string | null,
 ) {
   const within = yearsOf(plan)
   if (years.some((year) => !within.includes(year))) throw invalidField('years', 'form.choiceUnknown')
+  const thing = auditableId === null ? undefined : await visibleAuditable(work.db, work.ability, auditableId)
+  if (auditableId !== null && thing?.unitId !== plan.unitId) throw invalidField('auditableId', 'form.choiceUnknown')
+  const problems = agencyProblems(thing, agencyId)
+  if (problems.length > 0) throw invalid(problems)
   if (agencyId === was) return
   const agency = (await agencies(work.db, work.ability)).find(({id}) => id === agencyId)
   if (!agency || agencyId === plan.unitId) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.longTerm.problem.closedAgency')
 }
 
-const columnsOf = ({what, agencyId, kind, years, why}: LongTermItemInput) => ({
+const columnsOf = ({what, agencyId, auditableId, kind, years, why}: LongTermItemInput) => ({
   what,
   agencyId,
+  auditableId,
   kind,
   years: JSON.stringify(years),
   why,

@@ -2,17 +2,19 @@ import {can} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
-import {readForm} from '../../platform/http/read-form.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {inWork, type Work} from '../../platform/work.ts'
 import {agencies} from '../agencies.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
+import {readWithSubject} from '../universe/subject-choice.routes.ts'
+import {subjectField} from '../universe/subject-choice.ts'
 import {longTermItemInput, longTermPlanAddress, longTermPlansAddress, yearsOf} from './long-term-audit-plan.ts'
 import {longTermItemForm} from './long-term-form.page.ts'
 import {addLongTermItem, changeLongTermItem, removeLongTermItem} from './long-term-item.actions.ts'
 import {itemsOf} from './long-term-item.store.ts'
 import {longTermDraftOf, longTermPlanOf} from './long-term-plan-of.routes.ts'
+import {subjectsFor} from './long-term-subjects.store.ts'
 
 const items = `${longTermPlansAddress}/:id/items`
 
@@ -24,7 +26,7 @@ export function longTermItemRoutes(router: Routes, parts: Parts): void {
     show: (ctx, given) => showItem(ctx, parts, given, null),
     submit: (ctx) =>
       change(ctx, parts, 'audit.longTerm.said.itemAdded', async (work, plan) => {
-        const {version: _, ...input} = readForm(longTermItemInput(yearsOf(plan)), ctx.state.body)
+        const {version: _, ...input} = await readWithSubject(work, longTermItemInput(yearsOf(plan)), ctx.state.body)
         await addLongTermItem(work, plan.id, input)
       }),
   })
@@ -33,12 +35,12 @@ export function longTermItemRoutes(router: Routes, parts: Parts): void {
     action: `${items}/:item`,
     show: (ctx, given) => showItem(ctx, parts, given, String(ctx.params.item)),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.edited', (work, plan) =>
+      change(ctx, parts, 'audit.said.edited', async (work, plan) =>
         changeLongTermItem(
           work,
           plan.id,
           String(ctx.params.item),
-          readForm(longTermItemInput(yearsOf(plan)), ctx.state.body),
+          await readWithSubject(work, longTermItemInput(yearsOf(plan)), ctx.state.body),
         ),
       ),
   })
@@ -54,7 +56,9 @@ async function showItem(ctx: Ctx, parts: Parts, given: Given, id: string | null)
   const item = id === null ? null : (await itemsOf(parts.db, plan.id)).find((each) => each.id === id)
   if (item === undefined) throw notFound()
   const offered = await agencies(parts.db, ctx.state.caller.ability)
-  const page = longTermItemForm({plan, item, agencies: offered}, given, wordsFor(ctx))
+  const things = await subjectsFor(parts.db, plan, item ? [item] : [])
+  const subject = subjectField(things, [item?.auditableId, given.values?.auditableId], offered)
+  const page = longTermItemForm({plan, item, agencies: offered, subject}, given, wordsFor(ctx))
   show(ctx, parts, 'audit/long-term-plan/item', page, given.status)
 }
 

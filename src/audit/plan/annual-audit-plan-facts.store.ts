@@ -12,6 +12,8 @@ export type PlanFacts = {
   longTermPlanExists: boolean
   longTermPlanCited: boolean
   highRiskLeftOut: number
+  subjects: number
+  subjectsNotScored: number
 }
 
 type Which = {ids: string[]} | {after: string | null; limit: number}
@@ -37,11 +39,14 @@ export async function planFacts(db: Reader, which: Which): Promise<PlanFacts[]> 
   return plans.map((plan) => {
     const edition = editions.get(plan.id)
     const year = plan.fiscalYear
+    const assessment = assessments.find((one) => one.unitId === plan.unitId && one.fiscalYear === year)
+    const {things = 0, assessed = 0, completedOn = null} = assessment ?? {}
     return {
       plan,
       unitName: plan.unitName,
-      riskAssessedOn:
-        assessments.find((one) => one.unitId === plan.unitId && one.fiscalYear === year)?.completedOn ?? null,
+      riskAssessedOn: completedOn,
+      subjects: things,
+      subjectsNotScored: things - assessed,
       longTermPlanExists: longTerm.some(
         ({unitId, fromYear, toYear}) => unitId === plan.unitId && fromYear <= year && year <= toYear,
       ),

@@ -31,6 +31,8 @@ export const annualAuditPlan: Subject = {
       type: 'flag',
       label: {th: 'การอ้างอิงแผนการตรวจสอบระยะยาว', en: 'the long-term audit plan is cited'},
     },
+    subjects: {type: 'int', label: {th: 'จำนวนเรื่องในขอบเขตงานตรวจสอบ', en: 'subjects in the audit universe'}},
+    subjectsNotScored: {type: 'int', label: {th: 'จำนวนเรื่องที่ยังไม่มีคะแนนความเสี่ยง', en: 'subjects without a risk score'}},
     highRiskLeftOutWithoutReason: {
       type: 'int',
       label: {

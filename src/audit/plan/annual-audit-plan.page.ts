@@ -8,7 +8,7 @@ import type {TimelineEvent} from '../../platform/trail/timeline.ts'
 import {discardLink, stateTones} from '../approval.ts'
 import {type PaperRef, returnedNotice} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
-import {riskAddress} from '../risk/risk-assessment.ts'
+import {notWhole, riskAddress} from '../risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../tables.ts'
 import {capacityOf, fiscalMonths, planAddress, plansAddress} from './annual-audit-plan.ts'
 import {itemOf, leftOutOf} from './plan-item.page.ts'
@@ -132,7 +132,7 @@ function foundationOf(
         label: t('audit.plan.riskAssessedOn'),
         value: assessedOn ? formatDay(assessedOn, lang, 'long') : t('audit.plan.riskNotConcluded'),
         href: `${riskAddress}?year=${plan.fiscalYear}`,
-        note: assessment?.completedByName ?? null,
+        note: [assessment?.completedByName, notWhole(assessment, t)].filter(Boolean).join(' · ') || null,
       },
       {
         label: t('audit.plan.longTerm'),
@@ -154,7 +154,7 @@ function foundationOf(
   }
 }
 
-function capacityBars({edition, items, workingDays}: PlanRead, t: Translate) {
+export function capacityBars({edition, items, workingDays}: PlanRead, t: Translate) {
   const {available, asked, reserve, left} = capacityOf(edition, items, workingDays.days)
   return {
     sentence: t(left >= 0 ? 'audit.plan.fits' : 'audit.plan.tooMuch', {

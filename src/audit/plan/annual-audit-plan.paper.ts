@@ -20,7 +20,7 @@ import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditorNames, auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
-import {sayRisk} from '../risk/risk-assessment.ts'
+import {notWhole, sayRisk} from '../risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {planEnded} from './annual-audit-plan.actions.ts'
 import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
@@ -49,6 +49,9 @@ export const planPaper: PaperKind = {
 /** Official papers are in Thai, whatever the reader's language. */
 const words = translator('th')
 
+/** Kept with a paper that tells of unscored things. One that went up without that row is drawn without it again. */
+const gapKey = 'unscored'
+
 const monthWord = (month: number): string => words(`audit.month.${month}`)
 
 /** The edition that is being written or decided, which is always the latest. */
@@ -71,7 +74,7 @@ async function drawPlan(db: Reader, planId: string, frozen?: Paper['names']): Pr
     amount: items.reduce((sum, {budget}) => sum + budget, edition.reserveBudget),
     document: {
       opening: `${unitName}ได้จัดทำแผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more} จากการประเมินความเสี่ยงของหน่วยรับตรวจ มีสาระสำคัญดังนี้`,
-      blocks: await blocksOf(db, plan, edition, items, say),
+      blocks: await blocksOf(db, plan, edition, items, {say, tellsGap: !frozen || gapKey in frozen}),
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป',
     },
     names: said,
@@ -83,10 +86,11 @@ async function blocksOf(
   plan: AnnualAuditPlanTable,
   edition: PlanEditionTable,
   items: PlanItemRow[],
-  say: ReturnType<typeof namesSaid>['say'],
+  {say, tellsGap}: {say: ReturnType<typeof namesSaid>['say']; tellsGap: boolean},
 ): Promise<PaperBlock[]> {
   const {unitId, fiscalYear: year} = plan
   const assessment = await assessmentOf(db, unitId, year)
+  const gap = tellsGap && notWhole(assessment, words)
   const basis = await basisOfYear(db, unitId, year)
   const {days} = workingDaysOf(year, await holidayCalendar(db))
   const capacity = capacityOf(edition, items, days)
@@ -106,6 +110,7 @@ async function blocksOf(
           label: 'ประเมินความเสี่ยงเมื่อ',
           value: assessment?.completedOn ? formatDay(assessment.completedOn, 'th', 'long') : 'ยังไม่ได้สรุปผล',
         },
+        ...(gap ? [{label: 'การประเมินยังไม่ครบ', value: say(gapKey, gap)}] : []),
         {label: 'แผนระยะยาวที่อ้างอิง', value: edition.longTermPlanId ? 'มี' : 'ไม่มี'},
         {label: 'ผู้ตรวจสอบภายใน', value: `${edition.auditors} คน`},
         {label: 'คนวันที่มี', value: `${capacity.available}`},

@@ -6,14 +6,14 @@ import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, changing, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
-import {forbidden, notFound} from '../../platform/refusal.ts'
+import {conflict, forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {inWork} from '../../platform/work.ts'
 import {publicationFields} from '../charter/audit-charter.page.ts'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
-import {proposalForm} from '../paper-refs.ts'
+import {proposalForm, returnedNotice} from '../paper-refs.ts'
 import {readerOf} from '../reader.ts'
 import type {AnnualAuditPlanTable} from '../tables.ts'
 import {beginEdition, makePlan, proposePlan, publishPlan, settleFoundation} from './annual-audit-plan.actions.ts'
@@ -24,6 +24,8 @@ import {newEdition, newPlan, planAddress, planFoundation, planPublication, plans
 import {comparisonPage} from './plan-comparison.page.ts'
 import {editionForm, foundationForm, planYearForm} from './plan-form.page.ts'
 import {planItemRoutes} from './plan-item.routes.ts'
+import {thingsOfItems} from './plan-item.store.ts'
+import {objectionsTo} from './plan-objections.page.ts'
 import {plansPage} from './plans.page.ts'
 import {draftedPlan, planOf, readComparison, readPlan} from './read-plan.ts'
 
@@ -70,7 +72,7 @@ export function planRoutes(router: Routes, parts: Parts): void {
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showOwnForm(ctx, parts, 'propose', given, ownProposal),
+    show: (ctx, given) => showProposal(ctx, parts, given),
     submit: (ctx) => submitProposal(ctx, parts),
   })
   planItemRoutes(router, parts)
@@ -152,17 +154,23 @@ const above = (plan: AnnualAuditPlanTable, t: ReturnType<typeof wordsFor>) => [
   {label: t('audit.plan.ofYear', {year: plan.fiscalYear}), href: planAddress(plan.id)},
 ]
 
-const ownProposal: OwnForm = (plan, given, t) =>
-  proposalForm(
-    {
-      name: t('audit.plan.ofYear', {year: plan.fiscalYear}),
-      back: planAddress(plan.id),
-      above: above(plan, t),
-      routes: planPaper.routes,
-    },
-    given,
-    t,
-  )
+async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {caller, lang} = ctx.state
+  const plan = await planOf(ctx, parts)
+  if (!can(caller.ability, 'propose', 'AnnualAuditPlan', plan)) throw forbidden()
+  const read = await readPlan(parts, caller, plan, {lang, number: null})
+  const isDraft = read.edition.state === 'draft'
+  if (given.values === null && !isDraft) throw conflict('audit.problem.notADraft')
+  const t = wordsFor(ctx)
+  const name = t('audit.plan.ofYear', {year: plan.fiscalYear})
+  const page = {
+    ...proposalForm({name, back: planAddress(plan.id), above: above(plan, t), routes: planPaper.routes}, given, t),
+    returned: returnedNotice(read.inner?.papers ?? [], isDraft, t),
+    against: objectionsTo(read, await thingsOfItems(parts.db, read.edition.id), t),
+    panels: read.inner?.panels ?? [],
+  }
+  show(ctx, parts, 'audit/proposal', page, given.status)
+}
 
 const publicationForm: OwnForm = (plan, given, t) => {
   const back = planAddress(plan.id)

@@ -80,3 +80,10 @@ export async function approvedItem(
   const plan = item && (await planById(db, item.planId))
   return plan && item && {plan, item}
 }
+
+/** The id of a year's plan while an edition of it is a draft. */
+export async function draftedOfYear(db: Reader, unitId: string, year: number): Promise<string | null> {
+  const plan = await planOfYear(db, unitId, year)
+  const [latest] = plan ? await editionsOfPlans(db, [plan.id]) : []
+  return latest?.state === 'draft' ? latest.planId : null
+}

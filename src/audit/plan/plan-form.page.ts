@@ -119,7 +119,7 @@ const earlierFields = (t: Translate): FieldDefinition[] => [
   {name: 'earlierLetter', kind: 'text', label: 'audit.planForm.foundation.earlierLetter', optional: true, max: 120},
 ]
 
-type ItemChoices = {agencies: readonly Agency[]; things: Option[]; auditors: Option[]}
+type ItemChoices = {agencies: readonly Agency[]; subject: FieldDefinition; auditors: Option[]}
 
 export function itemForm(
   {
@@ -135,20 +135,13 @@ export function itemForm(
     values.map((value) => ({value, label: t(`${key}.${value}`)}))
   const label = (name: string) => `audit.planForm.item.${name}`
   const fields: FieldDefinition[] = [
-    {
-      name: 'auditableId',
-      kind: 'select',
-      label: label('auditableId'),
-      help: label('auditableHelp'),
-      optional: true,
-      options: choices.things,
-      blank: label('noThing'),
-    },
-    {name: 'what', kind: 'text', label: label('what'), max: 240},
+    choices.subject,
+    {name: 'what', kind: 'text', label: label('what'), help: label('filledHelp'), max: 240},
     {
       name: 'agencyId',
       kind: 'select',
       label: 'audit.agency',
+      help: label('filledHelp'),
       options: agencyOptions(choices.agencies, item?.agencyId ?? null),
     },
     {name: 'kind', kind: 'select', label: label('kind'), options: options(auditKinds, 'audit.kind')},

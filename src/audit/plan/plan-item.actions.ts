@@ -5,6 +5,7 @@ import {agencies} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import type {PlanItemTable} from '../tables.ts'
 import {visibleAuditable} from '../universe/auditable.store.ts'
+import {agencyProblems} from '../universe/subject-choice.ts'
 import {type DraftPlan, draftOf} from './annual-audit-plan.actions.ts'
 import {plans} from './annual-audit-plan.store.ts'
 import type {PlanItemInput} from './annual-audit-plan.ts'
@@ -24,6 +25,7 @@ async function assertKnown(work: Work, {plan}: DraftPlan, given: Given, current:
     if (!thing || thing.unitId !== plan.unitId || thing.fiscalYear !== plan.fiscalYear)
       wrong('auditableId', 'form.choiceUnknown')
     else if (thing.withinRemit === 0) wrong('auditableId', 'audit.problem.outsideRemit')
+    else problems.push(...agencyProblems(thing, given.agencyId))
   }
   const people = new Set((await visibleAuditors(work.db, work.ability)).map(({id}) => id))
   const before = current ? (JSON.parse(current.auditors) as string[]) : []

@@ -8,9 +8,9 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {agencies} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
-import {sayRisk} from '../risk/risk-assessment.ts'
-import type {AuditableTable} from '../tables.ts'
 import {auditablesOfYear, visibleAuditable} from '../universe/auditable.store.ts'
+import {readWithSubject} from '../universe/subject-choice.routes.ts'
+import {subjectField} from '../universe/subject-choice.ts'
 import {editionsOfPlans} from './annual-audit-plan.store.ts'
 import {omission, planAddress, planItem, plansAddress} from './annual-audit-plan.ts'
 import {itemForm, omissionForm} from './plan-form.page.ts'
@@ -30,14 +30,16 @@ export function planItemRoutes(router: Routes, parts: Parts): void {
     action: `${one}/items`,
     show: (ctx, given) => showItem(ctx, parts, given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.itemAdded', (work, id) => addItem(work, id, readForm(planItem, ctx.state.body))),
+      change(ctx, parts, 'audit.said.itemAdded', async (work, id) =>
+        addItem(work, id, await readWithSubject(work, planItem, ctx.state.body)),
+      ),
   })
   formRoute(router, {
     path: `${one}/items/:item/edit`,
     show: (ctx, given) => showItem(ctx, parts, given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.edited', (work, id) =>
-        changeItem(work, id, String(ctx.params.item), readForm(planItem, ctx.state.body)),
+      change(ctx, parts, 'audit.said.edited', async (work, id) =>
+        changeItem(work, id, String(ctx.params.item), await readWithSubject(work, planItem, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/items/:item/removal`, (ctx) =>
@@ -63,28 +65,14 @@ async function showItem(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   if (item === undefined) throw notFound()
   const asked = String(ctx.query.thing ?? '')
   const all = await auditablesOfYear(db, plan.unitId, plan.fiscalYear)
-  const things = all.filter(({withinRemit}) => withinRemit === 1)
   const known = await agencies(db, ability)
-  const names = new Map(known.map(({id, name}) => [id, name]))
   const choices = {
     agencies: known,
-    things: offered(things, [asked, item?.auditableId ?? '']).map(({id, name, agencyId, risk}) => ({
-      value: id,
-      label: `${risk === null ? '–' : sayRisk(risk)} · ${name} · ${names.get(agencyId) ?? ''}`,
-    })),
+    subject: subjectField(all, [asked, item?.auditableId, given.values?.auditableId], known),
     auditors: (await visibleAuditors(db, ability)).map((row) => ({value: row.id, label: fullName(row)})),
   }
   const thing = all.find(({id}) => id === asked) ?? null
   show(ctx, parts, 'form', itemForm({plan, item, thing, choices}, given, wordsFor(ctx)), given.status)
-}
-
-/** The most items a form offers. Any other item can be added from its own page. */
-const mostOffered = 300
-
-/** The highest risks first, and whatever is selected already. */
-function offered(things: readonly AuditableTable[], wanted: readonly string[]): AuditableTable[] {
-  const ranked = [...things].sort((a, b) => (b.risk ?? 0) - (a.risk ?? 0))
-  return ranked.filter(({id}, at) => at < mostOffered || wanted.includes(id))
 }
 
 async function showOmission(ctx: Ctx, parts: Parts, given: Given): Promise<void> {

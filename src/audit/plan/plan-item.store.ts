@@ -5,6 +5,7 @@ import type {Reader, Writer} from '../../platform/db/database.ts'
 import {withEvents} from '../../platform/with-events.ts'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {AuditableTable, PlanItemTable} from '../tables.ts'
+import {lineOf} from '../universe/auditable.ts'
 import {toldOf} from './annual-audit-plan.store.ts'
 
 /** Their events are those of the plan, which an item knows by its edition. */
@@ -109,10 +110,14 @@ export const plansWith = (db: Reader, ability: Ability, thing: AuditableTable) =
     .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
     .select(['planEdition.planId', 'annualAuditPlan.fiscalYear', 'planItem.what'])
     .distinct()
-    .where('auditable.sortKey', '=', thing.sortKey)
-    .where('auditable.agencyId', '=', thing.agencyId)
     .where('auditable.unitId', '=', thing.unitId)
-    .where('auditable.name', '=', thing.name)
+    .where((where) =>
+      where.or([
+        where('auditable.id', '=', lineOf(thing)),
+        where('auditable.originId', '=', lineOf(thing)),
+        where.and({'auditable.agencyId': thing.agencyId, 'auditable.name': thing.name}),
+      ]),
+    )
     .where(visible(ability, 'read', 'AnnualAuditPlan', 'annualAuditPlan'))
     .orderBy('annualAuditPlan.fiscalYear', 'desc')
     .execute()

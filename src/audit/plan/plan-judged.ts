@@ -6,6 +6,8 @@ import {annualAuditPlan} from './annual-audit-plan-facts.ts'
 
 const places: Record<string, string> = {
   riskAssessedOn: '#risk',
+  subjects: '#risk',
+  subjectsNotScored: '#risk',
   longTermPlanCited: '#foundation',
   highRiskLeftOutWithoutReason: '#left-out',
 }
@@ -30,9 +32,11 @@ export const judgedPlan: JudgedSubject = {
         longTermPlanExists: found.longTermPlanExists,
         longTermPlanCited: found.longTermPlanCited,
         highRiskLeftOutWithoutReason: found.highRiskLeftOut,
+        subjects: found.subjects,
+        subjectsNotScored: found.subjectsNotScored,
       },
     }))
   },
   mend: (id, fact) => `${planAddress(id)}${places[fact] ?? ''}`,
-  touchedBy: {hears: ['RiskAssessment', 'Auditable', 'LongTermAuditPlan'], ids: allPlanIds},
+  touchedBy: {hears: ['RiskAssessment', 'Auditable', 'AuditUnit', 'LongTermAuditPlan'], ids: allPlanIds},
 }

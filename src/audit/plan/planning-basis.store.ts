@@ -25,9 +25,9 @@ export const basisOfYear = async (db: Reader, unitId: string, year: number): Pro
 /** Whether risks of this fiscal year or a later one have been assessed. */
 export async function isAssessedSince(db: Reader, unitId: string, year: number): Promise<boolean> {
   const row = await db
-    .selectFrom('riskOpinion')
-    .innerJoin('auditable', 'auditable.id', 'riskOpinion.auditableId')
-    .select('riskOpinion.id')
+    .selectFrom('auditable')
+    .select('id')
+    .where('risk', 'is not', null)
     .where('auditable.unitId', '=', unitId)
     .where('auditable.fiscalYear', '>=', year)
     .executeTakeFirst()

@@ -31,6 +31,7 @@ export type LongTermItemTable = {
   position: number
   what: string
   agencyId: string
+  auditableId: string | null
   kind: string
   years: string
   why: string | null

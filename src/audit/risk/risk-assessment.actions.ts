@@ -4,28 +4,44 @@ import {conflict, invalidField, notFound} from '../../platform/refusal.ts'
 import type {Work} from '../../platform/work.ts'
 import {countYear, emptyYear} from '../audit-year.store.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
-import {bases, basesOf, basisOfYear, isAssessedSince} from '../plan/planning-basis.store.ts'
-import {factorKeys, type NewBasis, riskOf} from '../plan/planning-basis.ts'
-import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
-import {auditableFor} from '../universe/auditable.actions.ts'
+import {bases, basesOf, isAssessedSince} from '../plan/planning-basis.store.ts'
+import {factorKeys, type NewBasis, type PlanningBasis, riskOf} from '../plan/planning-basis.ts'
+import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
+import {openYear} from '../universe/auditable.actions.ts'
 import {auditables, remitAnew} from '../universe/auditable.store.ts'
-import {
-  assessmentOf,
-  insertAssessment,
-  keepOpinion,
-  lockedAssessment,
-  opinionsOf,
-  riskAssessments,
-} from './risk-assessment.store.ts'
+import {insertAssessment, keepOpinion, lockedAssessment, opinionsOf, riskAssessments} from './risk-assessment.store.ts'
 import {meanRisk, type NewOpinion} from './risk-assessment.ts'
 
-/** Saves an auditor's own scores for an item. They replace his earlier ones. */
+/**
+ * Locks a year, so that auditors who score at once take turns and nobody concludes it meanwhile.
+ * @throws Refusal not-found, forbidden; conflict: concluded or frozen
+ */
+export async function yearToScore(work: Work, unitId: string, year: number): Promise<PlanningBasis> {
+  const assessment = await lockedAssessment(work.db, unitId, year)
+  const basis = await openYear(work, unitId, year)
+  if (assessment?.completedOn) throw conflict('audit.problem.concluded')
+  return basis
+}
+
+/** Saves an auditor's own scores for an item. They replace his earlier ones, or a score that was carried on. */
 export async function giveOpinion(work: Work, auditableId: string, given: NewOpinion): Promise<void> {
-  const row = await auditableFor(work, auditableId, null)
+  const seen = await auditables.one(work.db, work.ability, auditableId)
+  if (!seen) throw notFound()
+  const basis = await yearToScore(work, seen.unitId, seen.fiscalYear)
+  await keepScores(work, await auditables.held(work, auditableId, 'draft', null), basis, given)
+  await countYear(work.db, seen.unitId, seen.fiscalYear)
+}
+
+/** The same for a locked item of a year that is open. The year must be counted afterwards. */
+export async function keepScores(
+  work: Work,
+  row: AuditableTable,
+  basis: PlanningBasis,
+  given: NewOpinion,
+): Promise<void> {
+  const auditableId = row.id
   const {accountId, name} = work.actor
   if (accountId === null) throw notFound()
-  await assertOpen(work, row.unitId, row.fiscalYear)
-  const basis = await basisOfYear(work.db, row.unitId, row.fiscalYear)
   const {reason, evidence, ...scores} = given
   const opinion: RiskOpinionTable = {
     id: newId(),
@@ -42,17 +58,17 @@ export async function giveOpinion(work: Work, auditableId: string, given: NewOpi
   await keepOpinion(work.db, opinion)
   const all = await opinionsOf(work.db, auditableId)
   const risk = meanRisk(all.map((each) => each.risk))
-  await auditables.change(work, row, {risk, assessors: all.length}, 'risk-scored', {
-    ...(before && {before: {risk: before.risk / 100}}),
-    after: {risk: opinion.risk / 100},
-    reason,
-  })
-  await countYear(work.db, row.unitId, row.fiscalYear)
-}
-
-async function assertOpen(work: Work, unitId: string, year: number): Promise<void> {
-  const assessment = await assessmentOf(work.db, unitId, year)
-  if (assessment?.completedOn) throw conflict('audit.problem.concluded')
+  await auditables.change(
+    work,
+    row,
+    {risk, assessors: all.length, carriedFromYear: null, carriedReason: null},
+    'risk-scored',
+    {
+      ...(before && {before: {risk: before.risk / 100}}),
+      after: {risk: opinion.risk / 100},
+      ...(reason !== '' && {reason}),
+    },
+  )
 }
 
 async function assessmentFor(work: Work, unitId: string, year: number): Promise<RiskAssessmentTable> {
@@ -67,10 +83,15 @@ async function assessmentFor(work: Work, unitId: string, year: number): Promise<
   return row
 }
 
-/** Concludes the risk assessment of the year, which only the head can do. From this day the plan may be based on it. */
+/**
+ * Concludes the risk assessment of the year, which only the head can do. From this day the plan may be based on it.
+ * @throws Refusal conflict: the universe is empty, or a thing has no score
+ */
 export async function concludeAssessment(work: Work, unitId: string, {year, summary}: {year: number; summary: string}) {
   const row = await assessmentFor(work, unitId, year)
   if (row.completedOn) throw conflict('audit.problem.concluded')
+  if (row.things === 0) throw conflict('risk.problem.empty')
+  if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
   const completed = {completedOn: work.today, completedByName: work.actor.name, summary}
   await riskAssessments.change(work, row, completed, 'concluded', {after: {fiscalYear: year}, reason: summary})
 }

@@ -13,7 +13,8 @@ import {addressWith, auditableAddress, auditableKinds, universeAddress} from '..
 import {pageSize, type RankedAuditable} from '../universe/auditable-list.store.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import type {Heat} from './risk-assessment.store.ts'
-import {riskAddress, sayRisk} from './risk-assessment.ts'
+import {carryAddress, notWhole, riskAddress, sayRisk} from './risk-assessment.ts'
+import {gridAddressOf} from './risk-grid.ts'
 
 export type RiskRead = {
   unitId: string
@@ -59,7 +60,7 @@ export function riskPage(read: RiskRead, reader: PageReader) {
       note: null,
     },
     state: stateOf(assessment, t),
-    stateTone: concluded ? 'good' : 'attention',
+    stateTone: concluded && assessed === things ? 'good' : 'attention',
     summary: assessment?.summary ?? null,
     basis: basisFacts(basis, t),
     basisHref: can(ability, 'settle', 'PlanningBasis', {unitId}) ? `${riskAddress}/basis?year=${year}` : null,
@@ -68,12 +69,12 @@ export function riskPage(read: RiskRead, reader: PageReader) {
     next,
     total: assessed,
     pager: {more: next !== null || before > 0, first: before > 0 ? `${riskAddress}?year=${year}` : null, next},
-    toScore: addressWith(universeAddress, [
-      ['year', String(year)],
-      ['level', 'none'],
-    ]),
+    toScore: gridAddressOf(year, {show: 'none'}),
+    grid: things > 0 ? gridAddressOf(year) : null,
+    scores: !frozen && !concluded && can(ability, 'draft', 'Auditable', {unitId}),
+    carry: may && !concluded && assessed < things ? `${carryAddress}?year=${year}` : null,
     unscored: things - assessed,
-    conclude: may && !concluded && assessed > 0 ? `${riskAddress}/conclusion?year=${year}` : null,
+    conclude: may && !concluded && things > 0 && assessed === things ? `${riskAddress}/conclusion?year=${year}` : null,
     reopen: may && concluded ? reopenButton(year, concluded, reader) : null,
     print: assessed > 0 ? `${riskAddress}/print?year=${year}` : null,
     empty: {why: t('audit.risk.none', {year}), todo: t('audit.risk.noneTodo'), action: null},
@@ -85,7 +86,9 @@ function stateOf(assessment: RiskAssessmentTable | undefined, t: Translate): str
   const concluded = completedOn
     ? t('audit.risk.concluded', {day: completedOn, name: completedByName ?? ''})
     : t('audit.risk.open')
-  return frozenAt ? `${concluded} ${t('audit.risk.frozen')}` : concluded
+  return [concluded, completedOn && notWhole(assessment, t), frozenAt && t('audit.risk.frozen')]
+    .filter(Boolean)
+    .join(' · ')
 }
 
 function basisFacts({scale, highFrom, factors, sources}: PlanningBasis, t: Translate) {
@@ -109,6 +112,7 @@ const ranked = (row: RankedAuditable, rank: number, {basis, agencies}: RiskRead,
   lastRisk: row.lastRisk === null ? null : sayRisk(row.lastRisk),
   change: changeOf(row, t),
   assessors: row.assessors,
+  carried: row.assessors === 0,
   outside: row.withinRemit === 1 ? null : t('audit.universe.outside'),
 })
 
@@ -122,7 +126,7 @@ const reopenButton = (year: number, concluded: Day, {lang, t}: PageReader) =>
     t,
   )
 
-function changeOf({risk, lastRisk}: RankedAuditable, t: Translate) {
+export function changeOf({risk, lastRisk}: Pick<RankedAuditable, 'risk' | 'lastRisk'>, t: Translate) {
   if (risk === null || lastRisk === null || risk === lastRisk) return null
   const up = risk > lastRisk
   return {

@@ -7,9 +7,9 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
 import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
-import {rankedOfYear} from '../universe/auditable.store.ts'
+import {type AuditableRow, rankedOfYear} from '../universe/auditable.store.ts'
 import {assessmentOf} from './risk-assessment.store.ts'
-import {sayRisk} from './risk-assessment.ts'
+import {notWhole, sayRisk} from './risk-assessment.ts'
 
 /** Official papers are in Thai, whatever the reader's language. */
 const words = translator('th')
@@ -18,12 +18,14 @@ export async function riskDocument(db: Reader, unit: {id: string}, year: number)
   const basis = await basisOfYear(db, unit.id, year)
   const assessment = await assessmentOf(db, unit.id, year)
   const rows = await rankedOfYear(db, unit.id, year)
+  const gap = notWhole(assessment, words)
   const unitName = (await auditUnitNames(db, [unit.id])).get(unit.id) ?? ''
   return {
     opening: `${unitName}ได้ประเมินความเสี่ยงของกิจกรรมที่ตรวจสอบได้ จำนวน ${rows.length} เรื่อง เพื่อวางแผนการตรวจสอบปีงบประมาณ พ.ศ. ${year} มีผลดังนี้`,
     blocks: [
       {kind: 'heading', text: 'เกณฑ์การประเมิน'},
       basisFacts(basis, assessment?.completedOn ?? null),
+      ...(gap ? [text(`การประเมินนี้ยังไม่ครบ ${gap}`)] : []),
       ...(assessment?.summary ? [heading('สรุปผล'), text(assessment.summary)] : []),
       heading('ลำดับความเสี่ยง'),
       {
@@ -38,9 +40,20 @@ export async function riskDocument(db: Reader, unit: {id: string}, year: number)
           figure(row.lastRisk === null ? '–' : sayRisk(row.lastRisk)),
         ]),
       },
+      ...carriedBlocks(rows),
     ],
     closing: 'จึงเรียนมาเพื่อโปรดทราบ',
   }
+}
+
+function carriedBlocks(ranked: readonly AuditableRow[]): PaperBlock[] {
+  const rows = ranked.flatMap(({name, carriedFromYear, carriedReason}, at) =>
+    carriedFromYear
+      ? [[figure(String(at + 1)), cell(name), figure(String(carriedFromYear)), cell(carriedReason ?? '')]]
+      : [],
+  )
+  const head = [figure('ที่'), cell('เรื่อง'), figure('คะแนนของปี'), cell('เหตุผล')]
+  return rows.length > 0 ? [heading('เรื่องที่ใช้คะแนนครั้งก่อนต่อ'), {kind: 'table', head, rows}] : []
 }
 
 const basisFacts = ({scale, highFrom, factors}: PlanningBasis, completedOn: string | null): PaperBlock => ({

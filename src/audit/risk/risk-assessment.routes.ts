@@ -16,6 +16,7 @@ import {basesOf, basisOfYear} from '../plan/planning-basis.store.ts'
 import {boundsOf, newBasis} from '../plan/planning-basis.ts'
 import {readerOf} from '../reader.ts'
 import {assertYearOpen, auditableOf} from '../universe/auditable.routes.ts'
+import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {auditableAddress, readUniverseFilter, universeAddress} from '../universe/auditable.ts'
 import {asked, pageSize, rankAuditables} from '../universe/auditable-list.store.ts'
 import {concludeAssessment, giveOpinion, reopenAssessment, settleBasis} from './risk-assessment.actions.ts'
@@ -24,6 +25,7 @@ import {riskDocument} from './risk-assessment.paper.ts'
 import {heatOf, opinionsOf} from './risk-assessment.store.ts'
 import {conclusion, newOpinion, reopening, riskAddress} from './risk-assessment.ts'
 import {basisForm, conclusionForm, opinionForm} from './risk-form.page.ts'
+import {groundsOf} from './risk-grounds.store.ts'
 
 export function riskRoutes(router: Routes, parts: Parts): void {
   router.get(riskAddress, (ctx) => showRisk(ctx as Ctx, parts))
@@ -46,7 +48,7 @@ export function riskRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function yearAsked(ctx: Ctx, parts: Parts) {
+export async function yearAsked(ctx: Ctx, parts: Parts) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'RiskAssessment')) throw notFound()
   const unit = await ownAuditUnit(parts.db, ability, 'read', 'RiskAssessment')
@@ -105,9 +107,8 @@ async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
 async function showConclusion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const {unit, year} = await yearAsked(ctx, parts)
   if (!can(ctx.state.caller.ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
-  const heat = await heatOf(parts.db, auditYearOf(await auditYears(parts.db, unit.id), unit.id, year))
-  const left = heat.reduce((sum, {count, assessed}) => sum + count - assessed, 0)
-  show(ctx, parts, 'form', conclusionForm(year, left, given, wordsFor(ctx)), given.status)
+  const assessment = auditYearOf(await auditYears(parts.db, unit.id), unit.id, year)
+  show(ctx, parts, 'form', conclusionForm(assessment, given, wordsFor(ctx)), given.status)
 }
 
 async function submitConclusion(ctx: Ctx, parts: Parts): Promise<Done> {
@@ -153,9 +154,11 @@ async function showOpinion(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   if (!can(caller.ability, 'draft', 'Auditable', row)) throw forbidden()
   await assertYearOpen(parts, row, given)
   const own = (await opinionsOf(parts.db, row.id)).find(({accountId}) => accountId === caller.actor.accountId)
-  const last = row.copiedFrom ? await opinionsOf(parts.db, row.copiedFrom) : []
   const basis = await basisOfYear(parts.db, row.unitId, row.fiscalYear)
-  show(ctx, parts, 'form', opinionForm({row, basis, own, last}, given, wordsFor(ctx)), given.status)
+  const things = await auditablesOfYear(parts.db, row.unitId, row.fiscalYear)
+  const [grounds] = await groundsOf(parts.db, {...row, scale: basis.scale, things}, [row])
+  if (!grounds) throw notFound()
+  show(ctx, parts, 'form', opinionForm({row, basis, own, grounds}, given, wordsFor(ctx)), given.status)
 }
 
 async function submitOpinion(ctx: Ctx, parts: Parts): Promise<Done> {

@@ -1,3 +1,4 @@
+import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader, Writer} from '../../platform/db/database.ts'
 import {lockRow, upsert} from '../../platform/db/dialect.ts'
 import {unlessThere} from '../../platform/db/unless-there.ts'
@@ -36,6 +37,33 @@ export const insertAssessment = (db: Writer, row: RiskAssessmentTable) =>
 
 export const opinionsOf = (db: Reader, auditableId: string): Promise<RiskOpinionTable[]> =>
   db.selectFrom('riskOpinion').selectAll().where('auditableId', '=', auditableId).orderBy('id').execute()
+
+/** The opinions of these things, by thing. */
+export async function opinionsOfAll(db: Reader, ids: string[]): Promise<Map<string, RiskOpinionTable[]>> {
+  const rows: RiskOpinionTable[] = []
+  const opinions = db.selectFrom('riskOpinion').selectAll().orderBy('id')
+  await inBatches([...new Set(ids)], async (some) =>
+    rows.push(...(await opinions.where('auditableId', 'in', some).execute())),
+  )
+  return Map.groupBy(rows, ({auditableId}) => auditableId)
+}
+
+/** The same for all things of a year. */
+export async function opinionsOfYear(
+  db: Reader,
+  unitId: string,
+  year: number,
+): Promise<Map<string, RiskOpinionTable[]>> {
+  const rows = await db
+    .selectFrom('riskOpinion')
+    .innerJoin('auditable', 'auditable.id', 'riskOpinion.auditableId')
+    .selectAll('riskOpinion')
+    .where('auditable.unitId', '=', unitId)
+    .where('auditable.fiscalYear', '=', year)
+    .orderBy('riskOpinion.id')
+    .execute()
+  return Map.groupBy(rows, ({auditableId}) => auditableId)
+}
 
 /** A person's scores for an item. Saving them again replaces the earlier ones. */
 export const keepOpinion = (db: Writer, row: RiskOpinionTable) => {

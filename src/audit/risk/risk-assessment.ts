@@ -1,11 +1,15 @@
 // Assessing the risk of auditable items: each auditor gives scores with reasons, the head concludes the year's
 // assessment, and a proposed plan freezes it.
 import {z} from 'zod'
-import {optionalText, requiredText} from '../../platform/http/fields.ts'
+import {optionalText, requiredText, ticked} from '../../platform/http/fields.ts'
+import type {Translate} from '../../platform/messages/index.ts'
 import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
+import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import {fiscalYear} from '../universe/auditable.ts'
 
 export const riskAddress = '/audit/risk'
+export const gridAddress = `${riskAddress}/grid`
+export const carryAddress = `${riskAddress}/carry`
 
 /** The score of each factor, from 1 to the end of the scale. */
 export function newOpinion({scale}: Pick<PlanningBasis, 'scale'>) {
@@ -25,7 +29,22 @@ export function newOpinion({scale}: Pick<PlanningBasis, 'scale'>) {
 export type NewOpinion = z.output<ReturnType<typeof newOpinion>>
 
 export const conclusion = z.object({year: fiscalYear(), summary: requiredText(8000)})
+export const carrying = z.object({year: fiscalYear(), things: ticked(), reason: requiredText(2000)})
 export const reopening = z.object({year: fiscalYear()})
+
+export const scoresOf = ({scores}: RiskOpinionTable) => JSON.parse(scores) as Record<FactorKey, number>
+
+/**
+ * Says how many things have no score; null if all have one. Earlier versions concluded such assessments, and a thing
+ * may be added after the conclusion.
+ */
+export function notWhole(
+  year: Pick<RiskAssessmentTable, 'things' | 'assessed'> | undefined,
+  t: Translate,
+): string | null {
+  const {things = 0, assessed = 0} = year ?? {}
+  return assessed < things ? t('risk.notWhole', {count: things - assessed, of: things}) : null
+}
 
 /** The mean of several auditors' assessments, rounded half up to hundredths. */
 export const meanRisk = (risks: readonly number[]): number | null =>

@@ -3,10 +3,13 @@ import {formPage} from '../../platform/http/form-page.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {budgetSources, factorKeys, type PlanningBasis, scales} from '../plan/planning-basis.ts'
-import type {PlanningBasisTable, RiskOpinionTable} from '../tables.ts'
+import type {PlanningBasisTable, RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import type {AuditableRow} from '../universe/auditable.store.ts'
 import {auditableAddress, universeAddress} from '../universe/auditable.ts'
-import {riskAddress} from './risk-assessment.ts'
+import {trackWords} from '../universe/track-record.ts'
+import {carryAddress, notWhole, riskAddress} from './risk-assessment.ts'
+import {gridAddressOf} from './risk-grid.ts'
+import type {Grounded} from './risk-grounds.store.ts'
 
 /** The reader's own scores, beside those of the previous year. */
 export function opinionForm(
@@ -14,14 +17,14 @@ export function opinionForm(
     row,
     basis,
     own,
-    last,
-  }: {row: AuditableRow; basis: PlanningBasis; own: RiskOpinionTable | undefined; last: RiskOpinionTable[]},
+    grounds: {last, track, suggested},
+  }: {row: AuditableRow; basis: PlanningBasis; own: RiskOpinionTable | undefined; grounds: Grounded},
   given: Given,
   t: Translate,
 ) {
   const back = auditableAddress(row.id)
   const scores = own ? (JSON.parse(own.scores) as Record<string, number>) : {}
-  const before = last.map(({scores: said, accountName}) => ({
+  const before = (last?.opinions ?? []).map(({scores: said, accountName}) => ({
     name: accountName,
     scores: JSON.parse(said) as Record<string, number>,
   }))
@@ -35,7 +38,7 @@ export function opinionForm(
         options: Array.from({length: basis.scale}, (_, at) => at + 1).map((score) => ({
           value: String(score),
           label: t(`audit.score.${basis.scale}.${score}`),
-          ...lastSaid(before, key, score, t),
+          ...helpOf(before, key, score, suggested[key] === score, t),
         })),
       }),
     ),
@@ -60,7 +63,7 @@ export function opinionForm(
   return formPage(
     {
       title: t('audit.risk.scoreTitle'),
-      lead: t('audit.risk.scoreLead', {name: row.name, agency: row.agencyName, year: row.fiscalYear}),
+      lead: `${t('audit.risk.scoreLead', {name: row.name, agency: row.agencyName, year: row.fiscalYear})} · ${trackWords(track, t)}`,
       verb: t('audit.risk.scoreSubmit'),
       above: [
         {label: t('audit.universe.title'), href: `${universeAddress}?year=${row.fiscalYear}`},
@@ -76,17 +79,38 @@ export function opinionForm(
   )
 }
 
-function lastSaid(before: {name: string; scores: Record<string, number>}[], key: string, score: number, t: Translate) {
+function helpOf(
+  before: {name: string; scores: Record<string, number>}[],
+  key: string,
+  score: number,
+  isSuggested: boolean,
+  t: Translate,
+) {
   const names = before.filter(({scores}) => scores[key] === score).map(({name}) => name)
-  return names.length > 0 ? {help: t('audit.risk.lastScored', {names: names.join(', ')})} : {}
+  const said = [
+    ...(names.length > 0 ? [t('audit.risk.lastScored', {names: names.join(', ')})] : []),
+    ...(isSuggested ? [t('risk.grid.suggested')] : []),
+  ]
+  return said.length > 0 ? {help: said.join(' · ')} : {}
 }
 
-/** `left`: how many items nobody has scored. */
-export const conclusionForm = (year: number, left: number, given: Given, t: Translate) =>
+/** While things have no score, it says so and leads to both ways of giving them one. */
+export function conclusionForm(assessment: RiskAssessmentTable, given: Given, t: Translate) {
+  const year = assessment.fiscalYear
+  const page = summaryForm(year, given, t)
+  const title = assessment.completedOn || assessment.frozenAt ? null : notWhole(assessment, t)
+  const items = [
+    {text: t('risk.grid.title'), href: gridAddressOf(year, {show: 'none'})},
+    {text: t('risk.carry.title'), href: `${carryAddress}?year=${year}`},
+  ]
+  return title ? {...page, refused: {tone: 'attention', title, text: t('risk.problem.notWhole'), items}} : page
+}
+
+const summaryForm = (year: number, given: Given, t: Translate) =>
   formPage(
     {
       title: t('audit.risk.conclude'),
-      lead: left > 0 ? t('audit.risk.concludeLeft', {year, count: left}) : t('audit.risk.concludeLead', {year}),
+      lead: t('audit.risk.concludeLead', {year}),
       verb: t('audit.risk.conclude'),
       above: [{label: t('audit.risk.title'), href: `${riskAddress}?year=${year}`}],
       action: `${riskAddress}/conclusion`,

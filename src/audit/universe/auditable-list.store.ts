@@ -61,13 +61,14 @@ const shown = {
   sortKey: 'sort_key',
   budgetSource: 'budget_source',
   budget: 'budget',
+  originId: 'origin_id',
   lastAuditedOn: 'last_audited_on',
+  openFindings: 'open_findings',
 } as const
 const all = {
   ...shown,
   disbursed: 'disbursed',
   contract: 'contract',
-  openFindings: 'open_findings',
   detail: 'detail',
 } as const
 const risks = {...base, lastRisk: 'last_risk', assessors: 'assessors'} as const
@@ -86,7 +87,7 @@ const listed: Walk<ListedAuditable> = {
   ...inOrder,
   name: 'auditables listed',
   columns: shown,
-  numbers: ['withinRemit', 'risk', 'budget'],
+  numbers: ['withinRemit', 'risk', 'budget', 'openFindings'],
 }
 const exported: Walk<ExportedAuditable> = {
   ...inOrder,

@@ -12,6 +12,7 @@ import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import type {AuditableTable} from '../tables.ts'
 import {auditables, forgetOpinions, isPlanned} from './auditable.store.ts'
 import type {AuditableInput} from './auditable.ts'
+import {isOnRecord} from './track-record.store.ts'
 import {leftToCopy} from './universe-copy.store.ts'
 
 /**
@@ -84,10 +85,11 @@ export async function changeAuditable(work: Work, id: string, {version, ...input
   await countYear(work.db, row.unitId, row.fiscalYear)
 }
 
-/** @throws Refusal conflict: a plan refers to it */
+/** @throws Refusal conflict: a plan, an engagement or a finding refers to it */
 export async function removeAuditable(work: Work, id: string): Promise<void> {
   const row = await auditableFor(work, id, null)
   if (await isPlanned(work.db, id)) throw conflict('audit.problem.planned')
+  if (await isOnRecord(work.db, id)) throw conflict('track.problem.onRecord')
   await forgetOpinions(work.db, id)
   await auditables.remove(work, row)
   await countYear(work.db, row.unitId, row.fiscalYear)
@@ -107,6 +109,9 @@ export async function copyFromLastYear(work: Work, unitId: string, year: number)
     fiscalYear: year,
     withinRemit: isWithin(row.budgetSource, basis) ? 1 : 0,
     copiedFrom,
+    originId: row.originId ?? copiedFrom,
+    carriedFromYear: null,
+    carriedReason: null,
     lastRisk: row.risk,
     risk: null,
     assessors: 0,

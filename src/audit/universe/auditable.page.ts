@@ -10,6 +10,7 @@ import {formatBaht} from '../../platform/thai/money.ts'
 import type {TimelineEvent} from '../../platform/trail/timeline.ts'
 import type {Agency} from '../agencies.ts'
 import {agencyOptions} from '../agencies.ts'
+import {planAddress} from '../plan/annual-audit-plan.ts'
 import {budgetSources, factorKeys, levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {PageReader} from '../reader.ts'
 import {sayRisk} from '../risk/risk-assessment.ts'
@@ -17,6 +18,8 @@ import type {AuditableTable, RiskOpinionTable} from '../tables.ts'
 import type {AuditableRow} from './auditable.store.ts'
 import {auditableAddress, auditableKinds, universeAddress} from './auditable.ts'
 import {dutyWords} from './office-duties.ts'
+import {trackCards} from './track-record.page.ts'
+import type {TrackRecord} from './track-record.ts'
 
 export const levelTones = {high: 'danger', medium: 'attention', low: 'good'} as const
 
@@ -42,6 +45,9 @@ export const options = (values: readonly string[], key: string, t: Translate): O
 
 type OneRead = {
   row: AuditableRow
+  track: TrackRecord
+  /** The id of the year's plan, while it is a draft. */
+  drafted: string | null
   opinions: RiskOpinionTable[]
   basis: PlanningBasis
   /** The same item in other years. */
@@ -55,9 +61,10 @@ type OneRead = {
 
 /** The page of one item: its money, each auditor's assessment of its risk, and its history. */
 export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
-  const {row, opinions, basis, past, plans, open, concluded, history} = read
+  const {row, track, drafted, opinions, basis, past, plans, open, concluded, history} = read
   const address = auditableAddress(row.id)
-  const draft = open && can(ability, 'draft', 'Auditable', row)
+  const may = can(ability, 'draft', 'Auditable', row)
+  const draft = open && may
   const fact = (label: string, value: string | null, note: string | null = null) => ({
     label: t(label),
     value,
@@ -82,9 +89,17 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
       fact('audit.auditable.budget', baht(row.budget, t)),
       fact('audit.auditable.disbursed', baht(row.disbursed, t)),
       fact('audit.auditable.contract', row.contract),
-      fact('audit.auditable.lastAuditedOn', row.lastAuditedOn ? formatDay(row.lastAuditedOn, lang, 'long') : null),
-      fact('audit.auditable.openFindings', String(row.openFindings)),
+      fact('audit.auditable.lastAuditedOn', track.lastAuditedOn && formatDay(track.lastAuditedOn, lang, 'long')),
+      fact(
+        'audit.auditable.openFindings',
+        String(track.openFindings),
+        row.openFindings > 0 ? t('track.typed', {count: row.openFindings}) : null,
+      ),
     ],
+    ...trackCards(track, t),
+    tie: may ? `${address}/audits` : null,
+    putIn: may && drafted && row.withinRemit === 1 ? `${planAddress(drafted)}/items/new?thing=${row.id}` : null,
+    carried: row.carriedFromYear && {words: t('risk.carried', {year: row.carriedFromYear}), reason: row.carriedReason},
     detail: row.detail,
     factors: factorKeys.map((key) => ({
       label: t(`audit.factor.${key}`),
@@ -162,8 +177,20 @@ const fieldsOf = (agencies: readonly Agency[], current: string | null, t: Transl
     optional: true,
     max: 240,
   },
-  {name: 'lastAuditedOn', kind: 'date', label: 'audit.auditable.lastAuditedOn', optional: true},
-  {name: 'openFindings', kind: 'number', label: 'audit.auditable.openFindings', optional: true},
+  {
+    name: 'lastAuditedOn',
+    kind: 'date',
+    label: 'audit.auditable.lastAuditedOn',
+    help: 'track.lastAuditedHelp',
+    optional: true,
+  },
+  {
+    name: 'openFindings',
+    kind: 'number',
+    label: 'audit.auditable.openFindings',
+    help: 'track.openFindingsHelp',
+    optional: true,
+  },
   {name: 'detail', kind: 'textarea', label: 'audit.auditable.detail', optional: true, max: 4000},
 ]
 

@@ -13,6 +13,7 @@ import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
 import {agencies, agenciesById} from '../agencies.ts'
 import {ownAuditUnit} from '../own-unit.ts'
+import {draftedOfYear} from '../plan/annual-audit-plan.store.ts'
 import {planAddress} from '../plan/annual-audit-plan.ts'
 import {plansWith} from '../plan/plan-item.store.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
@@ -33,6 +34,7 @@ import {
   yearForm,
 } from './auditable.ts'
 import {auditablesToExport, countAuditables, listAuditables, mostCounted, pageSize} from './auditable-list.store.ts'
+import {keptTrackRecords, readTrackRecords} from './track-record.store.ts'
 import {universeFiltersPage, universePage} from './universe.page.ts'
 import {universeAsked} from './universe-asked.ts'
 import {someLeftToCopy} from './universe-copy.store.ts'
@@ -75,6 +77,7 @@ async function showUniverse(ctx: Ctx, parts: Parts): Promise<void> {
   const model = universePage(
     {
       rows: await listAuditables(parts.db, ability, asks, {from, limit: pageSize + 1, stamp}),
+      trackOf: await keptTrackRecords(parts.db, unit.id, years),
       filter,
       counted: narrowed
         ? await countAuditables(parts.db, ability, asks, {most: mostCounted + 1, stamp})
@@ -112,7 +115,11 @@ async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
   const {unit, filter, asks} = await universeAsked(ctx, parts)
   const fetch = (from: UniversePlace | null, limit: number) =>
     auditablesToExport(parts.db, caller.ability, asks, {from, limit})
-  const sheet = universeSheet(filter.year, fetch, await agenciesById(parts.db, caller.ability), wordsFor(ctx))
+  const known = {
+    agencies: await agenciesById(parts.db, caller.ability),
+    trackOf: await readTrackRecords(parts.db, unit.id),
+  }
+  const sheet = universeSheet(filter.year, fetch, known, wordsFor(ctx))
   const told = (count: number) => ({
     type: 'audit.universe.exported',
     subject: 'Unit',
@@ -141,6 +148,8 @@ async function showAuditable(ctx: Ctx, parts: Parts): Promise<void> {
   const model = auditablePage(
     {
       row,
+      track: (await readTrackRecords(parts.db, row.unitId))(row),
+      drafted: await draftedOfYear(parts.db, row.unitId, row.fiscalYear),
       opinions: await opinionsOf(parts.db, row.id),
       basis: await basisOfYear(parts.db, row.unitId, row.fiscalYear),
       past: await sameElsewhere(parts.db, row),

@@ -6,7 +6,7 @@ import {noun} from '../../platform/noun.ts'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {stampYears} from '../audit-year.store.ts'
 import type {AuditableTable} from '../tables.ts'
-import {auditableAddress} from './auditable.ts'
+import {auditableAddress, lineOf} from './auditable.ts'
 
 /** Whoever adds, changes or removes an item also recounts its year. */
 export const auditables = noun('auditable', {
@@ -15,8 +15,18 @@ export const auditables = noun('auditable', {
   name: 'name',
   page: {label: 'audit.record.auditable', table: 'auditable', href: auditableAddress},
   as: {name: 'auditableName', kind: 'auditableKind'},
-  // these follow from others; the event of an opinion tells its risk
-  untold: ['sortKey', 'withinRemit', 'copiedFrom', 'lastRisk', 'risk', 'assessors'],
+  // these follow from others; the event of an opinion, or of a score carried on, tells its risk and reason
+  untold: [
+    'sortKey',
+    'withinRemit',
+    'copiedFrom',
+    'originId',
+    'lastRisk',
+    'risk',
+    'assessors',
+    'carriedFromYear',
+    'carriedReason',
+  ],
 })
 
 export type AuditableRow = AuditableTable & {agencyName: string; agencyClosedOn: string | null}
@@ -45,8 +55,9 @@ export async function forgetOpinions(db: Writer, auditableId: string): Promise<v
 
 /** Whether a plan refers to the item. */
 export async function isPlanned(db: Reader, id: string): Promise<boolean> {
-  const row = await db.selectFrom('planItem').select('id').where('auditableId', '=', id).executeTakeFirst()
-  return row !== undefined
+  const naming = (table: 'planItem' | 'longTermItem') =>
+    db.selectFrom(table).select('id').where('auditableId', '=', id).executeTakeFirst()
+  return Boolean((await naming('planItem')) ?? (await naming('longTermItem')))
 }
 
 /** All items of a unit's fiscal year. */
@@ -59,6 +70,13 @@ export const auditablesOfYear = (db: Reader, unitId: string, year: number): Prom
     .orderBy('sortKey')
     .orderBy('id')
     .execute()
+
+/** Those of some hundred ids that are items of a unit's fiscal year. */
+export async function idsOfYear(db: Reader, unitId: string, year: number, ids: string[]): Promise<Set<string>> {
+  if (ids.length === 0) return new Set()
+  const ofYear = db.selectFrom('auditable').select('id').where('unitId', '=', unitId).where('fiscalYear', '=', year)
+  return new Set((await ofYear.where('id', 'in', ids).execute()).map(({id}) => id))
+}
 
 /**
  * Updates which items the unit may audit, for a fiscal year and those after it, up to the next year that has a planning
@@ -88,10 +106,13 @@ export const sameElsewhere = (db: Reader, row: AuditableTable): Promise<Auditabl
     .selectFrom('auditable')
     .selectAll()
     .where('unitId', '=', row.unitId)
-    .where('agencyId', '=', row.agencyId)
-    .where('sortKey', '=', row.sortKey)
-    .where('kind', '=', row.kind)
-    .where('name', '=', row.name)
+    .where((where) =>
+      where.or([
+        where('id', '=', lineOf(row)),
+        where('originId', '=', lineOf(row)),
+        where.and({agencyId: row.agencyId, kind: row.kind, name: row.name}),
+      ]),
+    )
     .where('id', '<>', row.id)
     .orderBy('fiscalYear', 'desc')
     .limit(sql.lit(10))

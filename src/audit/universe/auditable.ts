@@ -70,9 +70,14 @@ export const yearForm = z.object({year: fiscalYear()})
 
 export type AuditableInput = Omit<z.output<typeof auditableChange>, 'version'>
 
+export const unspaced = (name: string): string => name.replace(/\s/g, '')
+
+/** What a row and all its copies in later years have in common. */
+export const lineOf = ({id, originId}: {id: string; originId: string | null}): string => originId ?? id
+
 /** Two rows with the same key are the same item. */
 export const sameness = ({agencyId, kind, name}: {agencyId: string; kind: string; name: string}): string =>
-  `${agencyId} ${kind} ${name.replace(/\s/g, '')}`
+  `${agencyId} ${kind} ${unspaced(name)}`
 
 export const riskLevels = ['high', 'medium', 'low', 'none'] as const
 

@@ -2,7 +2,7 @@
 import type {Column} from '../../platform/table/form.ts'
 import type {AuditableInput} from './auditable.ts'
 
-export type UniverseField = keyof AuditableInput
+export type UniverseField = keyof AuditableInput | 'followed'
 
 /** A province has a few thousand items to audit in a year. A file with more rows is something else. */
 export const mostRows = 20_000
@@ -41,3 +41,11 @@ export const universeColumns: readonly Column<UniverseField>[] = [
   {field: 'openFindings', heading: 'ข้อตรวจพบค้าง', also: ['ข้อตรวจพบที่ยังไม่ยุติ'], kind: 'number'},
   {field: 'detail', heading: 'รายละเอียด', also: ['หมายเหตุ'], kind: 'lines'},
 ]
+
+/** An exported sheet says how many of the open findings are followed up here, so that an import does not add them again. */
+export const followedColumn: Column<UniverseField> = {
+  field: 'followed',
+  heading: 'ในจำนวนนี้ติดตามในระบบ',
+  also: [],
+  kind: 'number',
+}

@@ -11,7 +11,9 @@ import {listedWords} from '../../platform/table/words.ts'
 import type {Agency} from '../agencies.ts'
 import {budgetSources} from '../plan/planning-basis.ts'
 import {type AuditableInput, auditableChange, auditableKinds, sameness} from './auditable.ts'
-import {mostRows, type UniverseField, universeColumns} from './universe-columns.ts'
+import {followedColumn, mostRows, type UniverseField, universeColumns} from './universe-columns.ts'
+
+const columnsRead = [...universeColumns, followedColumn]
 
 /** One row: either its values or everything that is wrong with it. */
 export type UniverseRow = {row: number; sheet?: string; name: string; agency: string} & (
@@ -43,13 +45,17 @@ export function universeForm(units: Words): TableForm<UniverseField> {
     kind: {...wordsUnder('audit.auditable.kind', auditableKinds), inLine: () => []},
     budgetSource: wordsUnder('audit.source', budgetSources),
   }
-  const columns = universeColumns.map((column) => ({...column, kind: words[column.field] ?? column.kind}))
+  const columns = columnsRead.map((column) => ({...column, kind: words[column.field] ?? column.kind}))
   return {name: 'universe', mostRows, columns}
 }
 
 /** What a formula calculated is rounded to satang. */
 const amountIn = ({values, written}: TableRow, field: UniverseField) =>
   typeof written[field] === 'number' ? written[field].toFixed(2) : values[field]
+
+/** The open findings that are not followed up here. */
+const earlierOf = (open: number, followed = ''): number =>
+  /^\d+$/.test(followed) ? Math.max(0, open - Number(followed)) : open
 
 const twice = {field: 'name', message: {key: 'audit.import.twice'}}
 
@@ -66,13 +72,10 @@ export function readUniverse(
     const said = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), agency}
     const amounts = {budget: amountIn(row, 'budget'), disbursed: amountIn(row, 'disbursed')}
     const {data, error} = auditableChange.safeParse({...values, ...amounts, version: 0})
-    const problems = atColumns(
-      row,
-      universeColumns,
-      error ? zodProblems(error) : seen.has(sameness(data)) ? [twice] : [],
-    )
+    const problems = atColumns(row, columnsRead, error ? zodProblems(error) : seen.has(sameness(data)) ? [twice] : [])
     if (!data || problems.length > 0) return {...said, outcome: 'refused', problems}
-    const {version: _, ...input} = data
+    const {version: _, ...read} = data
+    const input = {...read, openFindings: read.openFindings && earlierOf(read.openFindings, values.followed)}
     seen.add(sameness(input))
     return {...said, outcome: known.has(sameness(input)) ? 'same' : 'new', input}
   })

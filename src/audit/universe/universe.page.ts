@@ -23,9 +23,11 @@ import {
   universeFiltersAddress,
 } from './auditable.ts'
 import {type ListedAuditable, mostCounted, pageSize} from './auditable-list.store.ts'
+import type {TrackOf} from './track-record.ts'
 
 type ListRead = {
   rows: ListedAuditable[]
+  trackOf: TrackOf
   filter: UniverseFilter
   counted: number
   onFirst: boolean
@@ -127,10 +129,11 @@ export function yearLinks(address: string, current: number, known: readonly numb
     .map((year) => ({label: String(year), href: `${address}?year=${year}`, current: year === current}))
 }
 
-function itemsOf(rows: ListedAuditable[], {basis, agencies}: ListRead, {lang, t}: PageReader) {
+function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, {lang, t}: PageReader) {
   const {kinds, sources, outside, closed, never} = rowWords(t)
   return rows.map((row) => {
     const agency = agencies.get(row.agencyId)
+    const {lastAuditedOn, openFindings} = trackOf(row)
     return {
       id: row.id,
       href: auditableAddress(row.id),
@@ -141,9 +144,10 @@ function itemsOf(rows: ListedAuditable[], {basis, agencies}: ListRead, {lang, t}
       source: row.budgetSource === null ? null : sources[row.budgetSource],
       outside: row.withinRemit === 1 ? null : outside,
       budget: row.budget === null ? null : formatBaht(row.budget),
-      lastAuditedOn: row.lastAuditedOn,
-      audited: row.lastAuditedOn === null ? '' : formatDay(row.lastAuditedOn, lang, 'short'),
-      never: row.lastAuditedOn === null ? never : '',
+      lastAuditedOn,
+      audited: lastAuditedOn === null ? '' : formatDay(lastAuditedOn, lang, 'short'),
+      never: lastAuditedOn === null ? never : '',
+      open: openFindings > 0 ? t('track.open', {count: openFindings}) : '',
       risk: riskBadge(row.risk, basis, t),
     }
   })

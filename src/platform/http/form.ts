@@ -45,6 +45,8 @@ export type FieldDefinition = {
   limits?: {mb: number; binaryMb: number}
   /** For a text field: suggestions, beside which anything else may be typed. */
   suggestions?: readonly string[]
+  /** For a select: by option, the values that a script puts into other fields. The server must do so too. */
+  fills?: Readonly<Record<string, Record<string, string>>>
 }
 
 /**
@@ -133,6 +135,7 @@ function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: 
     ...limit,
     multiple: field.multiple ?? false,
     suggestions: field.suggestions ?? [],
+    fills: field.fills ? JSON.stringify(field.fills) : null,
   }
 }
 

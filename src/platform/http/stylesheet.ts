@@ -29,6 +29,7 @@ export const own = [
   'import',
   'rooms',
   'audit',
+  'scoring',
   'way',
   'engagement',
   'schedule',

@@ -1,0 +1,90 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {auditUnits} from '../../src/audit/auditor/auditor.store.ts'
+import {actingOn} from '../../src/audit/demo/acting.ts'
+import {copyFromLastYear} from '../../src/audit/universe/auditable.actions.ts'
+import {manyThings} from '../support/auditables.ts'
+import {axe, tooWide} from './checks.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+const grid = '/audit/risk/grid?year=2571'
+
+const unit = async () => (await auditUnits(house().parts.db))[0]?.id ?? ''
+const saved = (page: Page, count: number) =>
+  page
+    .locator('[data-state="saved"]')
+    .nth(count - 1)
+    .waitFor()
+const typedIn = async (page: Page, at: number) => {
+  const cells = await page.locator('.scoring tbody').nth(at).locator('.scoring-score').all()
+  return (await Promise.all(cells.map((cell) => cell.inputValue()))).join('')
+}
+
+test.serial('two auditors score 13 subjects at once, each with one key for a score and no click', async (t) => {
+  const {as, parts} = house()
+  const unitId = await unit()
+  await actingOn(parts, parts.clock.today())('auditor', (work) => copyFromLastYear(work, unitId, 2571))
+  await manyThings(parts, unitId, 1, () => ({}))
+  const [chief, auditor] = [await as('chief-auditor'), await as('auditor')]
+  const score = async (page: Page, keys: string) => {
+    await page.goto(grid)
+    await page.locator('.scoring-score:focus').waitFor()
+    await page.keyboard.type(keys)
+    await saved(page, 13)
+    return keys.length
+  }
+  const counted = await Promise.all([score(chief, '32123'.repeat(13)), score(auditor, `${'32123'.repeat(12)}32323`)])
+  t.deepEqual(counted, [65, 65])
+  const rows = await parts.db
+    .selectFrom('auditable')
+    .select(['assessors', 'risk'])
+    .where('fiscalYear', '=', 2571)
+    .orderBy('risk')
+    .execute()
+  t.deepEqual(rows, [...Array(12).fill({assessors: 2, risk: 225}), {assessors: 2, risk: 240}])
+  await chief.getByRole('link', {name: 'สรุปผลการประเมิน'}).waitFor()
+  await chief.keyboard.press('Enter')
+  await chief.getByText('บันทึกคะแนนแล้ว').waitFor()
+  t.deepEqual(await chief.locator('.scoring mark').allInnerTexts(), ['≠ 3'])
+  t.deepEqual(await axe(chief), [])
+})
+
+test.serial('arrows and Enter move, Space takes the suggestion, and a second tab is told', async (t) => {
+  const {as} = house()
+  const [page, other] = [await as('auditor'), await as('auditor', {refusals: 'expected'})]
+  for (const each of [page, other]) {
+    await each.goto(grid)
+    await each.locator('.scoring-score').first().focus()
+  }
+  const suggested = await page.locator('.scoring-score').nth(5).getAttribute('data-suggested')
+  await page.keyboard.press('4')
+  await page.getByText('โปรดให้คะแนนเป็นตัวเลข 1 ถึง 3').waitFor()
+  // the key 1 of a Thai keyboard
+  await page.locator(':focus').dispatchEvent('keydown', {key: 'ๅ', code: 'Digit1'})
+  for (const key of ['ArrowRight', '3', 'Enter', 'Space', 'ArrowLeft', 'ArrowDown', '1', 'ArrowUp'])
+    await page.keyboard.press(key)
+  await page.keyboard.type('1')
+  await page.locator('#q').focus()
+  await page.locator('[data-state="unsaved"]').first().waitFor({state: 'detached'})
+  t.deepEqual(await Promise.all([0, 1, 2].map((at) => typedIn(page, at))), ['12323', `${suggested}1123`, '12123'])
+  await other.keyboard.type('22222')
+  await other.getByText('อีกหน้าต่างไว้เป็น “1 2 3 2 3”').waitFor()
+  await other.getByRole('button', {name: 'บันทึกคะแนน'}).click()
+  await other.getByText('บันทึกคะแนนแล้ว').waitFor()
+  t.deepEqual([await typedIn(other, 0), await typedIn(other, 2)], ['22222', '12123'])
+})
+
+test.serial('300 subjects are scored on a phone, page by page', async (t) => {
+  const {as, parts} = house()
+  await manyThings(parts, await unit(), 300, () => ({fiscalYear: 2572}))
+  const page = await as('auditor', {viewport: {width: 375, height: 700}, hasTouch: true, isMobile: true})
+  await page.goto('/audit/risk/grid?year=2572')
+  t.deepEqual(await tooWide(page), [])
+  await page.locator('.scoring-score').nth(495).tap()
+  for (const digit of '12๓21') await page.keyboard.insertText(digit)
+  await page.getByRole('button', {name: 'บันทึกแล้วไปหน้าถัดไป'}).tap()
+  await page.getByRole('link', {name: 'กลับไปหน้าแรก'}).waitFor()
+  await page.getByText('ประเมินแล้ว 1 จาก 300 เรื่อง').waitFor()
+  t.regex(page.url(), /after=/)
+})

@@ -1,0 +1,17 @@
+// A choice that fills in other fields: `data-fills` holds their values for each option. Words of one's own stay.
+const chosenBefore = new WeakMap()
+
+document.addEventListener('change', ({target}) => {
+  if (!target.matches('select[data-fills]')) return
+  const before = chosenBefore.get(target) ?? target.querySelector('[selected]')?.value ?? ''
+  chosenBefore.set(target, target.value)
+  if (before === target.value) return
+  const fills = JSON.parse(target.dataset.fills)
+  for (const [name, value] of Object.entries(fills[target.value] ?? {})) {
+    const field = target.form.elements[name]
+    const was = fills[before]?.[name]
+    if (field.matches('select') || field.value.trim() === '') field.value = value
+    else if (was) field.value = field.value.replace(was, () => value)
+    field.dispatchEvent(new Event('change', {bubbles: true}))
+  }
+})

@@ -1,0 +1,134 @@
+// The grid of risk scores: a digit fills its cell and moves on, and a row that is whole is saved when it is left.
+const grid = document.querySelector('form[data-scoring]')
+const cells = [...document.querySelectorAll('.scoring-score')]
+const across = cells.filter((cell) => cell.closest('tbody') === cells[0].closest('tbody')).length
+let saving = Promise.resolve()
+let waiting = 0
+let leaving = false
+
+/** `state`: unsaved, refused (only the button sends it again) or saved. */
+function tell(row, state, words) {
+  row.dataset.state = state
+  row.querySelector('.scoring-said').textContent = words
+}
+
+const changed = (row) => row.dataset.state === 'refused' || tell(row, 'unsaved', grid.dataset.unsaved)
+
+function moveTo(at) {
+  const next = at >= cells.length ? grid.querySelector('[type="submit"]') : cells[at]
+  next?.focus()
+  next?.closest('tbody')?.scrollIntoView({block: 'nearest'})
+}
+
+function score(cell, digit) {
+  const row = cell.closest('tbody')
+  if (!(digit >= 1 && digit <= Number(grid.dataset.scale))) {
+    row.querySelector('.scoring-said').textContent = grid.dataset.offScale
+    return
+  }
+  cell.value = String(digit)
+  cell.removeAttribute('aria-invalid')
+  changed(row)
+  moveTo(cells.indexOf(cell) + 1)
+}
+
+function keyed(event) {
+  const {target: cell, key, code, shiftKey} = event
+  const at = cells.indexOf(cell)
+  if (at < 0 || event.ctrlKey || event.metaKey || event.altKey) return
+  const moves = {
+    ArrowLeft: at - 1,
+    ArrowRight: at + 1,
+    ArrowUp: at - across,
+    ArrowDown: at + across,
+    Enter: at - (at % across) + (shiftKey ? -across : across),
+    ...(cell.value === '' && {Backspace: at - 1}),
+  }
+  // by the place of the key, because a Thai keyboard has letters where the digits are
+  const digit = key.length === 1 && (/^\d$/.exec(searchKey(key)) ?? /(?<=^Digit)\d$/.exec(code))?.[0]
+  if (key in moves) moveTo(moves[key])
+  else if (key === ' ' && cell.dataset.suggested) score(cell, Number(cell.dataset.suggested))
+  else if (key === ' ') moveTo(at + 1)
+  else if (digit) score(cell, Number(digit))
+  else return
+  event.preventDefault()
+}
+
+/** The keyboards of phones name no keys. */
+function typed({target, data}) {
+  const row = target.closest('tbody')
+  if (!cells.includes(target) || target.value === '') return changed(row)
+  const digit = Number(searchKey(data ?? target.value))
+  target.value = ''
+  changed(row)
+  return score(target, digit)
+}
+
+const fieldsOf = (row) => new URLSearchParams([...row.querySelectorAll('[name]')].map(({name, value}) => [name, value]))
+const isWhole = (row) => [...row.querySelectorAll('.scoring-score')].every(({value}) => value !== '')
+
+/** The answer is the page with this row alone. */
+async function save(row) {
+  if (row.dataset.state !== 'unsaved' || !isWhole(row)) return
+  const sent = fieldsOf(row)
+  const {value: year} = grid.elements.year
+  const address = `${location.pathname}?${new URLSearchParams({year, thing: row.dataset.thing})}`
+  const answer = await fetch(address, {method: 'POST', body: new URLSearchParams([...sent, ['year', year]])})
+  const page = new DOMParser().parseFromString(await answer.text(), 'text/html')
+  const theirs = page.getElementById(row.id)
+  const isSame = String(fieldsOf(row)) === String(sent)
+  row.querySelector('[type="hidden"]').value = theirs.querySelector('[type="hidden"]').value
+  if (!answer.ok) {
+    const said = page.getElementById('scoring-closed') ?? theirs.querySelector('.scoring-said')
+    return tell(row, 'refused', said.textContent)
+  }
+  renew(row, theirs)
+  if (isSame) tell(row, 'saved', grid.dataset.saved)
+}
+
+/** Everything but the fields, in which somebody may be typing. */
+function renew(row, theirs) {
+  const page = theirs.ownerDocument
+  for (const part of page.querySelectorAll('[data-live]')) document.getElementById(part.id)?.replaceWith(part)
+  for (const [at, tab] of page.querySelectorAll('.tab').entries())
+    document.querySelectorAll('.tab')[at].textContent = tab.textContent
+  for (const line of row.querySelectorAll('.scoring-line')) line.remove()
+  row.append(...theirs.querySelectorAll('.scoring-line'))
+  for (const cell of row.querySelectorAll('[rowspan]')) cell.rowSpan = row.rows.length
+}
+
+function saveInTurn(row) {
+  waiting += 1
+  saving = saving
+    .then(() => save(row))
+    .catch(() => tell(row, 'unsaved', grid.dataset.failed))
+    .finally(() => {
+      waiting -= 1
+    })
+}
+
+/** The whole grid is sent only after the rows on their way, so that it knows what the server has. */
+function submitted(event) {
+  leaving = waiting === 0
+  if (leaving) return
+  event.preventDefault()
+  event.stopPropagation()
+  saving.then(() => setTimeout(() => grid.requestSubmit(event.submitter)))
+}
+
+if (cells.length > 0) {
+  grid.addEventListener('keydown', keyed)
+  grid.addEventListener('input', typed)
+  grid.addEventListener('submit', submitted)
+  grid.addEventListener('focusin', ({target}) => cells.includes(target) && target.select())
+  grid.addEventListener('focusout', ({target, relatedTarget}) => {
+    const row = target.closest('tbody')
+    if (row?.dataset.state === 'unsaved' && !row.contains(relatedTarget)) saveInTurn(row)
+  })
+  addEventListener('beforeunload', (event) => {
+    if (!leaving && grid.querySelector('[data-state="unsaved"], [data-state="refused"]')) event.preventDefault()
+  })
+  const isAtDesk = matchMedia('(pointer: fine)').matches
+  if (isAtDesk && !document.getElementById('errors'))
+    cells.find(({value}) => value === '')?.focus({preventScroll: document.querySelector('.flash') !== null})
+}
