@@ -1,4 +1,5 @@
 import {createHash} from 'node:crypto'
+import {letOthersIn} from '../db/batches.ts'
 import {openBytes, sealBytes} from '../encryption.ts'
 import {newId} from '../ids.ts'
 import {conflict, invalid, invalidField, notFound} from '../refusal.ts'
@@ -6,7 +7,7 @@ import type {Keys} from '../secrets.ts'
 import {readSetting} from '../settings/index.ts'
 import type {Parts} from '../slice.ts'
 import type {Work} from '../work.ts'
-import {addChunk, addFile, chunkOf, deleteFiles, fileById} from './file.store.ts'
+import {addChunk, addFile, chunkOf, deleteFiles, fileById, finishFile} from './file.store.ts'
 import {type FileKind, knowFile, tidyName} from './file-kind.ts'
 import type {FileTable} from './tables.ts'
 
@@ -44,16 +45,14 @@ export async function storeFile(work: Work, file: NewFile): Promise<string> {
   const {name, mediaType} = await accepted(work, file)
   const id = file.id ?? newId()
   const {subject, subjectId, unitId = null, sealWith, expiresAt = null} = file
-  const pieces = piecesOf(id, file.bytes, sealWith)
   const sha256 = createHash('sha256')
-  for (const piece of pieces) sha256.update(piece)
   const row: FileTable = {
     id,
     name: sealWith ? sealedName(sealWith, id, name) : name,
     mediaType,
     size: file.bytes.length,
-    sha256: sha256.digest('hex'),
-    chunks: pieces.length,
+    sha256: '0'.repeat(64),
+    chunks: Math.ceil(file.bytes.length / chunkSize),
     sealed: sealWith ? 1 : 0,
     subject,
     subjectId,
@@ -64,7 +63,14 @@ export async function storeFile(work: Work, file: NewFile): Promise<string> {
     expiresAt,
   }
   await addFile(work.db, row)
-  for (const [position, bytes] of pieces.entries()) await addChunk(work.db, {fileId: id, position, bytes})
+  for (let position = 0; position < row.chunks; position += 1) {
+    const piece = file.bytes.subarray(position * chunkSize, (position + 1) * chunkSize)
+    const bytes = sealWith ? sealBytes(sealWith.file, placeOf(id, position), piece) : piece
+    sha256.update(bytes)
+    await addChunk(work.db, {fileId: id, position, bytes})
+    await letOthersIn()
+  }
+  await finishFile(work.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
   work.record({type: 'files.file.attached', subject, subjectId, unitId, after: told(row)})
   return id
 }
@@ -86,15 +92,6 @@ export const sealedName = ({file}: Pick<Keys, 'file'>, id: string, name: string)
 
 /** The purpose a chunk is encrypted for. It binds the chunk to its place: moved elsewhere, it cannot be opened. */
 export const placeOf = (id: string, position: number) => `file ${id} ${position}`
-
-function piecesOf(id: string, bytes: Uint8Array, sealWith: Pick<Keys, 'file'> | undefined): Uint8Array[] {
-  const pieces: Uint8Array[] = []
-  for (let from = 0; from < bytes.length; from += chunkSize) {
-    const piece = bytes.subarray(from, from + chunkSize)
-    pieces.push(sealWith ? sealBytes(sealWith.file, placeOf(id, pieces.length), piece) : piece)
-  }
-  return pieces
-}
 
 /** A file's entry in the trail. The name of an encrypted file is left out. */
 export const told = ({name, sealed, mediaType, size}: FileTable) => ({...(sealed ? {} : {file: name}), mediaType, size})
@@ -133,6 +130,18 @@ export async function* fileContent({db, keys}: Pick<Parts, 'db' | 'keys'>, id: s
     if (!bytes) throw conflict('file.keyLost')
     yield bytes as Buffer
   }
+}
+
+/** All of it, in memory of its own that can be handed to a thread. */
+export async function wholeFile(parts: Pick<Parts, 'db' | 'keys'>, id: string): Promise<Uint8Array<ArrayBuffer>> {
+  const whole = new Uint8Array((await fileById(parts.db, id))?.size ?? 0)
+  let at = 0
+  for await (const piece of fileContent(parts, id)) {
+    whole.set(piece, at)
+    at += piece.length
+    await letOthersIn()
+  }
+  return whole
 }
 
 /**

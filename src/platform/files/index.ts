@@ -4,7 +4,7 @@ import {inWork} from '../work.ts'
 import {forgetFiles} from './file.actions.ts'
 import {expiredFiles} from './file.store.ts'
 
-export {fileContent, type NewFile, removeFile, storeFile} from './file.actions.ts'
+export {fileContent, type NewFile, removeFile, storeFile, wholeFile} from './file.actions.ts'
 export {fileSize, filesFor, filesForMany, type ShownFile} from './file.page.ts'
 export {filesOfRecord, filesOfRecords} from './file.store.ts'
 export {acceptedFiles, type FileKind, tidyName} from './file-kind.ts'

@@ -6,10 +6,13 @@ import {type NumberFormat, showInPattern} from './number-format.ts'
 import {isoDay, serialDay} from './serial-day.ts'
 import {unescapeText} from './shared-strings.ts'
 import type {Styles} from './styles.ts'
+import type {TextList} from './text-list.ts'
+
+type Texts = Pick<TextList, 'at'>
 
 /** What the cells of a sheet refer to. `kept` holds the texts written in the cells themselves that were met so far. */
 export type SheetContext = {
-  strings: readonly string[]
+  strings: Texts
   struckStrings: ReadonlySet<number>
   styles: Styles
   from1904: boolean
@@ -39,8 +42,8 @@ export function cellOf(
   return numberCell(Number(value), format, context.from1904, value)
 }
 
-function sharedText(value: string, strings: readonly string[]): Cell {
-  const text = strings[Number(value)]
+function sharedText(value: string, strings: Texts): Cell {
+  const text = strings.at(Number(value))
   if (text === undefined) throw corrupt()
   return text === '' ? null : text
 }

@@ -23,9 +23,14 @@ export type Row = {row: number; cells: readonly Cell[]; hidden?: true; struck?: 
 /** Cells shown as one, whose value stands in the first. Rows as shown (from 1), columns from 0, both ends included. */
 export type Merge = {top: number; left: number; bottom: number; right: number}
 
+/** Rows from `first` to `last`, as `pack` makes them. */
+export type Packed = {first: number; last: number; bytes: Uint8Array}
+
 export type Sheet = {
   name: string
   rows: readonly Row[]
+  /** Its further rows, where there are more than `limits.unpackedRows`. */
+  packed?: readonly Packed[]
   /** Days are counted from 1904, in case a number has to be read as one. */
   from1904: boolean
   merges?: readonly Merge[]
@@ -49,7 +54,8 @@ export function textOf(cell: Cell | undefined): string {
 
 /** A number as a spreadsheet keeps it: up to 15 digits, without exponent or `.0`. */
 export function plainDigits(value: number): string {
-  if (Number.isInteger(value) && Math.abs(value) < 1e15) return String(value)
+  const shortest = String(value)
+  if (shortest.length <= 15 && !shortest.includes('e')) return shortest
   const [digits = '', exponent = '0'] = Number(value.toPrecision(15)).toExponential().split('e')
   const sign = digits.startsWith('-') ? '-' : ''
   const [whole = '', fraction = ''] = digits.replace('-', '').split('.')

@@ -12,6 +12,8 @@ export const limits = {
   inflatedBytes: 500 * megabyte,
   /** Rows with a value, of all visible sheets together. */
   rows: 200_000,
+  /** Of each sheet; further ones are packed, and only `readLargeTable` reads those. */
+  unpackedRows: Number.POSITIVE_INFINITY,
   columns: 200,
   sheets: 200,
   /** A cell holds at most 32,767 characters and a row 200 cells, so a longer run of characters is no workbook. */
@@ -20,6 +22,9 @@ export const limits = {
 } as const
 
 export type Limits = {readonly [Name in keyof typeof limits]: number}
+
+/** Titles, totals and other sheets are no records, so a file may have more rows than its table. */
+export const rowsBeside = 20_000
 
 /** No spreadsheet shows a row below this one. */
 export const lastRow = 1_048_576

@@ -1,9 +1,10 @@
 // Reads the texts that the cells of a workbook share.
+import {TextList} from './text-list.ts'
 import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
 
 /** Reads `sharedStrings.xml`. Of rich text only the text counts, without phonetic guides. */
 export async function readSharedStrings(pieces: AsyncIterable<Uint8Array>) {
-  const strings: string[] = []
+  const strings = new TextList()
   const struckStrings = new Set<number>()
   const item = textCollector()
   const sink: XmlSink = {

@@ -1,7 +1,8 @@
 // Puts the cells of any kind of file into sheets, and holds the file to its limits meanwhile.
-import type {Cell, Merge, Row, Sheet} from './cell.ts'
+import type {Cell, Merge, Packed, Row, Sheet} from './cell.ts'
 import {corrupt, type Limits, lastRow, tooManyColumns, tooManyRows, tooManySheets} from './limits.ts'
 import {withoutHidden} from './merged-cells.ts'
+import {pack} from './packed-rows.ts'
 
 /** One for a file. For each sheet: the cells of a row, `endRow`, and so on, then `endSheet`. */
 export class SheetBuilder {
@@ -9,6 +10,8 @@ export class SheetBuilder {
   readonly #most: Limits
   #counted = 0
   #rows: Row[] = []
+  #further: Row[] = []
+  #packed: Packed[] = []
   #merges: Merge[] = []
   #endedMerges = 0
   readonly #hiddenColumns = new Set<number>()
@@ -39,10 +42,17 @@ export class SheetBuilder {
       const ended: Row = {row: row + at, cells: this.#cells.slice()}
       if (hidden) ended.hidden = true
       if (this.#struck) ended.struck = true
-      this.#rows.push(ended)
+      if (this.#rows.length < this.#most.unpackedRows) this.#rows.push(ended)
+      else if (this.#further.push(ended) >= this.#most.unpackedRows) this.#pack()
     }
     this.#cells.length = 0
     this.#struck = false
+  }
+
+  #pack(): void {
+    const rows = this.#further
+    if (rows.length > 0) this.#packed.push({first: rows[0]!.row, last: rows.at(-1)!.row, bytes: pack(rows)})
+    this.#further = []
   }
 
   /** A range is cut off at the last column that can hold a value. */
@@ -67,10 +77,13 @@ export class SheetBuilder {
   endSheet(name: string, {from1904 = false, hidden = false} = {}): void {
     if (this.sheets.length === this.#most.sheets) throw tooManySheets(this.#most.sheets)
     const sheet: Sheet = {name, rows: withoutHidden(this.#rows, this.#merges), from1904}
+    this.#pack()
+    if (this.#packed.length > 0) sheet.packed = this.#packed
     if (this.#merges.length > 0) sheet.merges = this.#merges
     if (this.#hiddenColumns.size > 0) sheet.hiddenColumns = [...this.#hiddenColumns].sort((a, b) => a - b)
     this.sheets.push(hidden ? {name, rows: [], from1904, hidden} : sheet)
     this.#rows = []
+    this.#packed = []
     this.#merges = []
     this.#endedMerges = 0
     this.#hiddenColumns.clear()

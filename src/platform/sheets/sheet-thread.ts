@@ -15,7 +15,7 @@ export async function sheetsFromThread(module: URL, task: Task, mostMs?: number)
     if (Array.isArray(piece)) sheets.at(-1)?.rows.push(...piece)
     else sheets.push({...piece, rows: []})
   }
-  await inWorker(module, task, take, mostMs)
+  await inWorker(module, task, take, {mostMs})
   return sheets
 }
 

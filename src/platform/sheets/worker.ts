@@ -5,6 +5,9 @@ import {limits} from './limits.ts'
 
 type Answer<Piece, Result> = {piece: Piece} | {result: Result} | {refused: {kind: RefusalKind; told: Message}}
 
+/** `handed`: memory of the input that goes to the thread instead of being copied. */
+type Bounds = {mostMs?: number | undefined; mostMb?: number; handed?: ArrayBuffer[]}
+
 let last: Promise<unknown> = Promise.resolve()
 
 /**
@@ -15,9 +18,9 @@ export function inWorker<Input, Piece, Result>(
   module: URL,
   input: Input,
   onPiece: (piece: Piece) => void = () => {},
-  mostMs?: number,
+  bounds: Bounds = {},
 ): Promise<Result> {
-  const mine = last.then(() => run<Input, Piece, Result>(module, input, onPiece, mostMs))
+  const mine = last.then(() => run<Input, Piece, Result>(module, input, onPiece, bounds))
   last = mine.catch(() => {})
   return mine
 }
@@ -26,11 +29,12 @@ function run<Input, Piece, Result>(
   module: URL,
   input: Input,
   onPiece: (piece: Piece) => void,
-  mostMs?: number,
+  {mostMs, mostMb = limits.workerMemoryMb, handed = []}: Bounds,
 ): Promise<Result> {
   const worker = new Worker(module, {
     workerData: input,
-    resourceLimits: {maxOldGenerationSizeMb: limits.workerMemoryMb, maxYoungGenerationSizeMb: 16},
+    transferList: handed,
+    resourceLimits: {maxOldGenerationSizeMb: mostMb, maxYoungGenerationSizeMb: 16},
   })
   const {promise, resolve, reject} = Promise.withResolvers<Result>()
   worker.on('message', (answer: Answer<Piece, Result>) => {

@@ -100,16 +100,19 @@ function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader)
 export const isSameRow = (one: Row, other: Row): boolean =>
   one.cells.length === other.cells.length && one.cells.every((cell, at) => cell === other.cells[at])
 
+const isValue = (cell: Cell) =>
+  typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || (typeof cell === 'number' && cell > 100)
+
+export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean =>
+  row.cells.length > 1 && !row.cells.some(isValue) && knownIn(row, reader) > 1
+
 /** Where other headings follow on the same sheet. */
 function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted: number): Head | null {
   const {rows} = sheet
   const own = rows.slice(from, to)
-  const isValue = (cell: Cell) =>
-    typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || (typeof cell === 'number' && cell > 100)
   for (let at = to; at < rows.length; at += 1) {
     const row = rows[at]!
-    if (row.cells.length < 2 || row.cells.some(isValue) || own.some((each) => isSameRow(each, row))) continue
-    if (knownIn(row, reader) < 2) continue
+    if (!mayBeHeadings(row, reader) || own.some((each) => isSameRow(each, row))) continue
     const head = headAt(sheet, at, reader)
     if (head.score >= wanted) return head
   }

@@ -107,7 +107,9 @@ function keysOf(texts: readonly string[]): string[] {
   const bare = texts.map((text) => wordKey(unbracketed(unnumbered(text)))).filter(Boolean)
   const named = bare.length > 1 && measure.test(bare.at(-1) ?? '') ? bare.slice(0, -1) : bare
   const shorter = named.map((_, from) => named.slice(from).join(''))
-  return [wordKey(whole), wordKey(unnumbered(whole)), ...shorter, named.join('').replace(/\d+หลัก$|บาท$|พศ$/, '')]
+  const unmeasured = named.join('').replace(/\d+หลัก$|บาท$|พศ$/, '')
+  // under a group that means nothing, `วันที่` is a heading of its own
+  return [wordKey(whole), wordKey(unnumbered(whole)), ...shorter, unmeasured, bare.at(-1) === 'วันที่' ? 'วันที่' : '']
 }
 
 /**

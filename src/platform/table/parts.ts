@@ -34,7 +34,7 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const isSeveral = likely.some(({sheet}) => sheet !== likely[0]?.sheet)
   const wanted = likely.filter((part) => !isSeveral || isWanted(part, asking))
   for (const part of wanted) {
-    Object.assign(part, recordsOf(part, part.matched, form, asking))
+    Object.assign(part, recordsOf(part, form, asking))
     part.missing = part.missing.filter((column) => !standsAbove(part, column, asking))
     heedTitles(part, form, asking)
   }

@@ -10,6 +10,7 @@ import {type TableForm, wordsOf} from './form.ts'
 import {cellAt} from './match-columns.ts'
 import {type Part, partsOf} from './parts.ts'
 import {type Answers, placeOf, type Reading, rowsNamed} from './reading.ts'
+import type {TableRecord} from './records.ts'
 import {repeatedRows, rowReader, type TableRow} from './rows.ts'
 
 export type Table<F extends string = string> = {
@@ -38,23 +39,27 @@ export function readTable<F extends string>(
   const {parts, sheets, problems} = partsOf(workbook, form, asked)
   const {mostRows = Number.POSITIVE_INFINITY} = form
   if (parts.reduce((sum, {records}) => sum + records.length, 0) > mostRows) throw tooManyRows(mostRows)
-  const days = daysOf(parts, today, asked)
-  const byAnswer: number[] = []
+  const days = daysOf(parts, today, asked, ({records}, columns) =>
+    columns.map((places) => records.map(({cells}) => cellAt(cells, places))),
+  )
+  const marks = rowMarks()
   let rows: TableRow[] = []
   for (const [at, part] of parts.entries()) {
     const read = rowReader(part, form.columns, days[at]!, asked)
+    for (const {kind, row} of part.leftOut) marks.add(kind, part, row)
     for (const record of part.records) {
+      marks.addRecord(part, record)
       const row = read(record)
       if (row) rows.push(row)
-      else byAnswer.push(placeOf(part.sheetAt, record.row.row))
+      else marks.answered(placeOf(part.sheetAt, record.row.row))
     }
   }
   for (const column of form.columns.filter(({unique}) => unique)) {
     const others = new Set(repeatedRows(rows, column, sheets, asked))
-    for (const {place} of others) byAnswer.push(place)
+    for (const {place} of others) marks.answered(place)
     rows = rows.filter((row) => !others.has(row))
   }
-  tellRows(parts, byAnswer, sheets, asked)
+  marks.tell(sheets, asked)
   return {
     reading: {sheets, problems, ...asked.finish()},
     rows,
@@ -62,14 +67,18 @@ export function readTable<F extends string>(
   }
 }
 
-function daysOf(parts: readonly Part[], today: Day, asked: Asking) {
-  const all = parts.map(({matched, records}) =>
-    matched.flatMap(({column, places}) => {
-      if (column?.kind !== 'day') return []
-      const cells = records.map((record) => cellAt(record.cells, places))
-      return [{column, cells, proofs: proofsOf(cells)}]
-    }),
-  )
+/** The form of each column of days. `cellsOf` gives all cells of columns, which are named by their places. */
+export function daysOf(
+  parts: readonly Part[],
+  today: Day,
+  asked: Asking,
+  cellsOf: (part: Part, columns: readonly (readonly number[])[]) => Cell[][],
+) {
+  const all = parts.map((part) => {
+    const days = part.matched.flatMap(({column, places}) => (column?.kind === 'day' ? {column, places} : []))
+    const places = days.map((each) => each.places)
+    return cellsOf(part, places).map((cells, at) => ({column: days[at]!.column, cells, proofs: proofsOf(cells)}))
+  })
   const isDay = (cell: Cell) => readThaiDate(textOf(cell), {monthFirst: true}).ok || readThaiDate(textOf(cell)).ok
   const unread = parts.flatMap(({matched}) =>
     matched.flatMap(({column, sample}) => (column ? [] : proofsOf(sample.filter(isDay)))),
@@ -85,20 +94,22 @@ function daysOf(parts: readonly Part[], today: Day, asked: Asking) {
 }
 
 /** One remark for each kind of row that was left out, or read although people do not see it as one. */
-function tellRows(parts: readonly Part[], byAnswer: number[], sheets: readonly string[], asked: Asking): void {
-  const marked = parts.flatMap(({leftOut, records, sheetAt}) =>
-    [
-      ...leftOut,
-      ...(['hidden', 'struck'] as const).flatMap((kind) =>
-        records.filter(({row}) => row[kind]).map(({row}) => ({kind, row: row.row})),
-      ),
-    ].map(({kind, row}) => ({kind: kind as string, place: placeOf(sheetAt, row)})),
-  )
-  if (sheets.length > 1) asked.remark(said('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
-  const all = [...marked, ...byAnswer.map((place) => ({kind: 'answered', place}))]
-  for (const [kind, some] of Map.groupBy(all, (each) => each.kind)) {
-    const places = some.map(({place}) => place)
-    asked.remark(said(`rows.${kind}`, {count: places.length, rows: rowsNamed(places, sheets)}), {row: places[0]!})
+export function rowMarks() {
+  const byKind = new Map<string, number[]>()
+  const [hidden, struck, answered]: [number[], number[], number[]] = [[], [], []]
+  return {
+    add: (kind: string, {sheetAt}: Part, row: number) => byKind.getOrInsert(kind, []).push(placeOf(sheetAt, row)),
+    addRecord({sheetAt}: Part, {row}: TableRecord): void {
+      if (row.hidden) hidden.push(placeOf(sheetAt, row.row))
+      if (row.struck) struck.push(placeOf(sheetAt, row.row))
+    },
+    answered: (place: number) => answered.push(place),
+    tell(sheets: readonly string[], asked: Asking): void {
+      if (sheets.length > 1) asked.remark(said('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
+      for (const [kind, places] of [...byKind, ...Object.entries({hidden, struck, answered})])
+        if (places.length > 0)
+          asked.remark(said(`rows.${kind}`, {count: places.length, rows: rowsNamed(places, sheets)}), {row: places[0]!})
+    },
   }
 }
 

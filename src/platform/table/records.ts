@@ -20,21 +20,33 @@ const ditto = /^\s*(?:-?\s?(?:["“”„〃″](?: *["“”])?|''|’’|,,)\s
 
 export const isDitto = (cell: Cell): boolean => typeof cell === 'string' && cell.length < 15 && ditto.test(cell)
 
-export function recordsOf(found: Found, matched: readonly Matched[], form: TableForm, asking: Asking) {
-  const layout = layoutOf(found, matched, form)
-  const merged = mergedDown(found)
-  const records: TableRecord[] = []
+type Table = Found & {matched: readonly Matched[]}
+
+export function recordsOf(table: Table, form: TableForm, asking: Asking) {
   const leftOut: LeftOut[] = []
+  return {records: [...eachRecord(table, table.rows, form, asking, (left) => leftOut.push(left))], leftOut}
+}
+
+/** A record is given when the next one begins, because until then a row may go on with it. */
+export function* eachRecord(
+  found: Table,
+  rows: Iterable<Row>,
+  form: TableForm,
+  asking: Asking,
+  leaveOut: (left: LeftOut) => void,
+): Generator<TableRecord, undefined> {
+  const layout = layoutOf(found, form)
+  const merged = mergedDown(found)
+  let last: TableRecord | undefined
   let carried: Carried = {}
   let lines: string[] = []
   let noted: string | null = null
   let above: readonly Cell[] = []
   let endsIn = -1
-  for (const row of found.rows) {
+  for (const row of rows) {
     const whole = merged(row)
-    const last = row.row === endsIn + 1 ? records.at(-1) : undefined
-    if (last && mayContinue(row, last.cells, layout) && continues(last, row, asking)) {
-      if (!last.waits) leftOut.push({kind: 'continued', row: row.row})
+    if (last && row.row === endsIn + 1 && mayContinue(row, last.cells, layout) && continues(last, row, asking)) {
+      if (!last.waits) leaveOut({kind: 'continued', row: row.row})
       above = last.cells
       endsIn = row.row
       continue
@@ -45,16 +57,17 @@ export function recordsOf(found: Found, matched: readonly Matched[], form: Table
     if (kind === 'record' || kind === 'vacant') above = withoutDitto(whole, above)
     if (kind === 'record') {
       if (lines.length > 0) carried = carry(carried, lines.splice(0), form.columns)
-      records.push({row, cells: above, carried})
+      if (last) yield last
+      last = {row, cells: above, carried}
       endsIn = row.row
-    } else if (kind !== 'blank') leftOut.push({kind, row: row.row})
+    } else if (kind !== 'blank') leaveOut({kind, row: row.row})
     if (kind === 'between') lines.push(lineOf(row))
     // a printed page repeats the title too
     if (kind === 'headings') lines = lines.filter((line) => !found.titles.includes(line.replace(/ ?\(ต่อ\)$/, '')))
     if (kind === 'note') noted = lineOf(row)
     else if (kind === 'record' || kind === 'headings') noted = null
   }
-  return {records, leftOut}
+  if (last) yield last
 }
 
 function continues(record: TableRecord, row: Row, asking: Asking): boolean {
@@ -72,11 +85,7 @@ function continues(record: TableRecord, row: Row, asking: Asking): boolean {
 const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
   cells.some(isDitto) ? cells.map((cell, at) => (isDitto(cell) ? (above[at] ?? cell) : cell)) : cells
 
-function layoutOf(
-  {head, sheet, titles, rows}: Found,
-  matched: readonly Matched[],
-  {columns, people}: TableForm,
-): Layout {
+function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people}: TableForm): Layout {
   const placesOf = (wanted: (column: Column) => unknown) =>
     matched.flatMap(({column, places}) => (column && wanted(column) ? places : []))
   const across = new Set(sheet.merges?.filter(({left, right}) => right - left > 1).map(({top}) => top))

@@ -1,6 +1,6 @@
 // Takes a table from a form, and takes it again when its questions were answered.
 import {can} from '../../access/ability.ts'
-import {fileContent, removeFile, storeFile, tidyName} from '../../files/index.ts'
+import {removeFile, storeFile, tidyName, wholeFile} from '../../files/index.ts'
 import type {Ctx} from '../../http/context.ts'
 import {callerOf, type Done} from '../../http/form-route.ts'
 import {wantsJson} from '../../http/page.ts'
@@ -9,7 +9,7 @@ import {invalid, invalidField, notFound, Refusal} from '../../refusal.ts'
 import type {Keys} from '../../secrets.ts'
 import {readSetting} from '../../settings/index.ts'
 import {mediaTypes, sheetKind} from '../../sheets/file-kind.ts'
-import {checkFileSize, limits, tooManyRows} from '../../sheets/limits.ts'
+import {checkFileSize, limits, rowsBeside, tooManyRows} from '../../sheets/limits.ts'
 import {readSheets} from '../../sheets/read-sheet.ts'
 import type {Parts} from '../../slice.ts'
 import {type Caller, inWork, type Work} from '../../work.ts'
@@ -54,7 +54,7 @@ export async function receiveTable(ctx: Ctx, parts: Parts, kind: string, about: 
       id,
       name: file.kept,
       sealWith: parts.keys,
-      expiresAt: await keptUntil(work),
+      ...(!intake.isEvidence && {expiresAt: await keptUntil(work)}),
     })
     const taken = waits ? null : await take(work, intake, {id, name, location: null}, table)
     const contentSealed = sealContent(parts.keys, {name, about, answers: {}, reading: table?.reading ?? null})
@@ -131,14 +131,11 @@ async function leading(parts: Parts, caller: Caller, act: (work: Work) => Promis
 }
 
 /** A file that is kept, with all answers that hold for it. */
-export async function keptTable(parts: Parts, id: string): Promise<{bytes: Uint8Array; answers: Answers}> {
+export async function keptTable(parts: Parts, id: string): Promise<{bytes: Uint8Array<ArrayBuffer>; answers: Answers}> {
   const sent = await sentOf(parts, id)
-  const bytes = Buffer.concat(await Array.fromAsync(fileContent(parts, id)))
+  const bytes = await wholeFile(parts, id)
   return {bytes, answers: sent ? {...(await answersOf(parts.db, sent)), ...sent.answers} : {}}
 }
-
-/** Titles, totals and other sheets are no records, so a file may have more rows than its table. */
-const rowsBeside = 20_000
 
 /** @throws Refusal too-large, invalid */
 export async function tableIn<F extends string>(

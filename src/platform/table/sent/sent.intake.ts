@@ -16,6 +16,8 @@ export type Intake<F extends string = string> = {
   from: {label: string; href: string}
   /** The record whose readers may read the file; by default only its sender may. */
   keptWith?(id: string): {subject: string; subjectId: string; unitId: string | null}
+  /** The file stays for as long as that record does. */
+  isEvidence?: true
 } & (
   | {
       form: TableForm<F>

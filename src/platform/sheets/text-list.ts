@@ -1,0 +1,40 @@
+// A list of texts that takes little more memory than their characters: a workbook may share a million of them.
+
+const inBlock = 1024
+const remembered = 16_384
+
+export class TextList {
+  length = 0
+  readonly #blocks: {text: string; ends: Uint32Array}[] = []
+  #open: string[] = []
+  /** Those that were asked for last, so that a word in thousands of cells is one text. */
+  readonly #recent: (string | undefined)[] = new Array(remembered)
+  readonly #recentAt = new Int32Array(remembered).fill(-1)
+
+  push(text: string): void {
+    this.length += 1
+    if (this.#open.push(text) < inBlock) return
+    let end = 0
+    const ends = Uint32Array.from(this.#open, ({length}) => {
+      end += length
+      return end
+    })
+    // most numbers of documents need one byte for a character, but keep the two of the text they were cut from
+    const joined = this.#open.join('')
+    const narrow = Buffer.byteLength(joined) === joined.length
+    this.#blocks.push({text: narrow ? Buffer.from(joined, 'latin1').toString('latin1') : joined, ends})
+    this.#open = []
+  }
+
+  at(index: number): string | undefined {
+    if (!(index >= 0 && Number.isInteger(index))) return undefined
+    const block = this.#blocks[Math.floor(index / inBlock)]
+    if (!block) return this.#open[index - this.#blocks.length * inBlock]
+    const [slot, place] = [index % remembered, index % inBlock]
+    if (this.#recentAt[slot] !== index) {
+      this.#recentAt[slot] = index
+      this.#recent[slot] = block.text.slice(block.ends[place - 1] ?? 0, block.ends[place])
+    }
+    return this.#recent[slot]
+  }
+}
