@@ -17,6 +17,7 @@ import {forgetFindingCounts} from './finding/board/board.counts.store.ts'
 import {exportFindingsJob} from './finding/board/board.ts'
 import {judgedFinding} from './finding/judged/judged.ts'
 import {offeredFindings} from './finding/offer/offer.ts'
+import {readLedgerJob} from './ledger/ledger.ts'
 import {longTermMatter} from './long-term-plan/long-term-audit-plan.ts'
 import {planMatter} from './plan/annual-audit-plan.ts'
 import {judgedPlan} from './plan/plan-judged.ts'
@@ -76,6 +77,7 @@ export const audit: Slice = {
   records,
   tables: {
     universe: later(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
+    ledger: later(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
     population: later(async () => (await import('./paper/sample.actions.ts')).populationIntake),
   },
   tiles: later(async () => (await import('./tiles.ts')).tiles),
@@ -84,6 +86,7 @@ export const audit: Slice = {
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
   jobs: {
     'audit.renew-keys': later(async () => (await import('./renew-keys.ts')).renewAuditKeys),
+    [readLedgerJob]: later(async () => (await import('./ledger/ledger.job.ts')).readLedger),
     [exportFindingsJob]: exportJob(later(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
   },
   judged: [judgedAuditor, judgedAuditUnit, judgedCharter, judgedPlan, judgedEngagement, judgedFinding],

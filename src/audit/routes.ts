@@ -13,6 +13,7 @@ import {followUpRoutes} from './finding/follow-up/follow-up.routes.ts'
 import {followUpReportRoutes} from './finding/follow-up-report/follow-up-report.routes.ts'
 import {otherFindingRoutes} from './finding/others/others.routes.ts'
 import {urgentRoutes} from './finding/urgent/urgent.routes.ts'
+import {ledgerRoutes} from './ledger/ledger.routes.ts'
 import {longTermPlanRoutes} from './long-term-plan/long-term-audit-plan.routes.ts'
 import {longTermItemRoutes} from './long-term-plan/long-term-item.routes.ts'
 import {meetingRoutes} from './meeting/audit-meeting.routes.ts'
@@ -59,6 +60,7 @@ export const routes: DefinePages = (router, parts) => {
   meetingRoutes(router, parts)
   hoursRoutes(router, parts)
   workingPaperRoutes(router, parts)
+  ledgerRoutes(router, parts)
   scheduleRoutes(router, parts)
   requestRoutes(router, parts)
   boardRoutes(router, parts)

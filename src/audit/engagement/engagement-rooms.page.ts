@@ -24,12 +24,16 @@ export function roomsOf(file: EngagementFile, reader: PageReader): Room[] {
   const team = teamRoom(file, reader, line)
   const programme = isConsulting(engagement) ? [] : [programmeRoom(file, reader, line)]
   const papers = papersRoom(file, reader, line)
+  const ledgers = can(ability, 'read', 'Ledger', {...engagement, engagementId: engagement.id})
+    ? [line('ledgers', t('engagement.room.ledgersNote'))]
+    : []
   // a peer from outside reads only the file he reviews
-  if (!inspects(ability, engagement)) return [...programme, papers, team]
+  if (!inspects(ability, engagement)) return [...programme, papers, ...ledgers, team]
   return [
     team,
     ...programme,
     papers,
+    ...ledgers,
     ...(isConsulting(engagement) ? [] : [findingsRoom(file, reader, line), reportRoom(file, reader, line)]),
     ...(can(ability, 'read', 'DocumentRequest', engagement) ? [requestsRoom(file, reader, line)] : []),
     ...countedRooms(file, reader, line),

@@ -1,4 +1,6 @@
-import type {Reader} from '../../platform/db/database.ts'
+import {sql} from 'kysely'
+import type {Reader, Writer} from '../../platform/db/database.ts'
+import {insertMany} from '../../platform/db/kept-insert.ts'
 import {noun} from '../../platform/noun.ts'
 import type {LedgerRowTable} from './tables.ts'
 
@@ -14,6 +16,7 @@ export const ledgers = noun('ledger', {
     href: (id) => `/audit/ledgers/${id}`,
     confidential: true,
   },
+  as: {total: 'totalAmount', controlTotal: 'controlAmount'},
   // where it stands; how it was read; the event's type, actor and day
   untold: ['engagementId', 'state', 'jobId', 'fields', 'sheets', 'confirmedOn', 'confirmedByName'],
 })
@@ -29,3 +32,24 @@ export const rowsAt = async (db: Reader, ledgerId: string, lines: readonly numbe
         .where('line', 'in', lines)
         .orderBy('line')
         .execute()
+
+export function rowsAfter(db: Reader, ledgerId: string, asked: {after: number; unread: boolean}, most: number) {
+  const rows = db.selectFrom('ledgerRow').selectAll().where('ledgerId', '=', ledgerId).where('line', '>', asked.after)
+  return (asked.unread ? rows.where('unread', 'is not', null) : rows).orderBy('line').limit(sql.lit(most)).execute()
+}
+
+export const insertRows = (db: Writer, rows: readonly LedgerRowTable[]) => insertMany(db, 'ledgerRow', rows)
+
+const deletedAtOnce = 5000
+
+/** @returns whether there were any */
+export async function deleteSomeRows(db: Writer, ledgerId: string): Promise<boolean> {
+  const [first] = await rowsAfter(db, ledgerId, {after: 0, unread: false}, 1)
+  if (!first) return false
+  await db
+    .deleteFrom('ledgerRow')
+    .where('ledgerId', '=', ledgerId)
+    .where('line', '<', first.line + deletedAtOnce)
+    .execute()
+  return true
+}

@@ -27,6 +27,7 @@ export const own = [
   'personnel',
   'official',
   'import',
+  'ledger',
   'rooms',
   'audit',
   'scoring',

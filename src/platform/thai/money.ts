@@ -26,6 +26,25 @@ export function readBaht(text: string, {zero = false}: {zero?: boolean} = {}): R
   return {ok: true, satang: Number(baht) * 100 + Number(fraction.padEnd(2, '0'))}
 }
 
+const signed = /^(?:\((.*)\)|[-‐-―−] ?(.*)|(.*[^.]) ?(?:[-‐-―−]|cr\.?))$/i
+
+/**
+ * Satang as books write them, or null if it is no amount: `(1,250.00)`, `-1,250`, `1,250.00-` and `1,250 Cr` are
+ * negative. What a formula left beyond the satang is rounded; three decimals in a text may be thousands, and are not.
+ */
+export function readBookAmount(written: string | number): number | null {
+  if (typeof written === 'number') {
+    const satang = Math.round(Math.abs(written) * 100 * (1 + Number.EPSILON))
+    return satang < 10 ** (mostDigits + 2) ? Math.sign(written) * satang || 0 : null
+  }
+  const text = arabicDigits(cleanText(written)).replace(/ ?(?:บาท|dr\.?)$/i, '')
+  if (/^-?\d+\.\d{4,}$/.test(text)) return readBookAmount(Number(text))
+  const negative = signed.exec(text)?.slice(1).join('')
+  const read = readBaht(negative ?? text, {zero: true})
+  if (!read.ok || read.satang === null) return null
+  return negative === undefined ? read.satang : -read.satang || 0
+}
+
 function problemOf(text: string): string | null {
   if (/^([-‐-―−] ?[\d,.]+|\([\d,.]+\))$/.test(text)) return 'negative'
   if (!/^[\d,]+(\.\d+)?$/.test(text)) return 'unreadable'

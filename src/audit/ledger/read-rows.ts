@@ -1,0 +1,112 @@
+// Makes the rows of a ledger of those of its table. None is dropped: what cannot be read stays empty, and is kept as text.
+import {type Sheet, textOf} from '../../platform/sheets/cell.ts'
+import {pack} from '../../platform/sheets/packed-rows.ts'
+import {readLargeTable} from '../../platform/table/read-large-table.ts'
+import type {Answers, Reading} from '../../platform/table/reading.ts'
+import type {TableRow} from '../../platform/table/rows.ts'
+import {cleanCell, wordKey} from '../../platform/table/texts.ts'
+import type {Day} from '../../platform/thai/day.ts'
+import {readBookAmount} from '../../platform/thai/money.ts'
+import {type LedgerField, type LedgerKind, ledgerFields} from './ledger.ts'
+import {type FormField, ledgerForm} from './ledger-form.ts'
+import type {LedgerRowTable} from './tables.ts'
+
+export type RowRead = Omit<LedgerRowTable, 'ledgerId' | 'line'>
+
+export type RowsAsked = {kind: LedgerKind; answers: Answers; today: Day}
+
+/** `pieces` are packed `RowRead`. `turned`: columns that are written as negative throughout, which no row mends. */
+export type RowsRead = {reading: Reading; fields: LedgerField[]; turned: ('credit' | 'amount')[]; pieces: Uint8Array[]}
+
+const rowsAtOnce = 1000
+
+/** @throws Refusal too-large */
+export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsAsked): RowsRead {
+  const form = ledgerForm(kind)
+  const rowOf = rowMaker(new Map(form.columns.map(({heading, field}) => [heading, field])))
+  const pieces: Uint8Array[] = []
+  const signs = {credit: new Set<number>(), amount: new Set<number>()}
+  let rows: RowRead[] = []
+  const reading = readLargeTable(sheets, form, {answers, today}, (read) => {
+    const row = rowOf(read)
+    if (row.credit) signs.credit.add(Math.sign(row.credit))
+    if (row.amount) signs.amount.add(Math.sign(row.amount))
+    if (rows.push(row) < rowsAtOnce) return
+    pieces.push(pack(rows))
+    rows = []
+  })
+  if (rows.length > 0) pieces.push(pack(rows))
+  const given = new Set(reading.questions.flatMap(({samples, answer}) => (samples && answer ? wholeOf(answer) : [])))
+  const mayTurn = kind === 'trialBalance' ? (['credit'] as const) : (['credit', 'amount'] as const)
+  return {
+    reading,
+    fields: ledgerFields.filter((field) => given.has(field)),
+    turned: mayTurn.filter((field) => signs[field].has(-1) && !signs[field].has(1)),
+    pieces,
+  }
+}
+
+/** The field of a row to which a column contributes. */
+const wholeOf = (field: string): string =>
+  field.startsWith('closing') ? 'amount' : field.startsWith('opening') ? 'opening' : field
+
+const longest = 255
+const cut = (text: string): string => (text.length > longest ? `${text.slice(0, longest - 1).toWellFormed()}…` : text)
+
+/** A spreadsheet has kept only the first digits of such a number. */
+const rounded = /^\d(?:[.,]\d+)?E\+\d+$/i
+
+function rowMaker(fieldOf: ReadonlyMap<string, FormField>): (row: TableRow<FormField>) => RowRead {
+  const partyNo = partyNumbers()
+  return ({place, values, written, problems}) => {
+    let unread: Record<string, string> | null = null
+    const leave = (field: FormField) => {
+      unread = {...unread, [wholeOf(field)]: cut(cleanCell(written[field]))}
+      return null
+    }
+    for (const {column} of problems) leave(fieldOf.get(column)!)
+    const text = (field: FormField) => cut(values[field] ?? '') || null
+    const code = (field: FormField) => (rounded.test(values[field] ?? '') ? leave(field) : text(field))
+    const money = (field: FormField) => {
+      const cell = written[field]
+      return values[field] ? (readBookAmount(typeof cell === 'number' ? cell : textOf(cell)) ?? leave(field)) : null
+    }
+    const balance = (field: 'opening' | 'amount', side: 'opening' | 'closing') => {
+      if (field in values || !(`${side}Debit` in values || `${side}Credit` in values)) return money(field)
+      const net = (money(`${side}Debit`) ?? 0) - Math.abs(money(`${side}Credit`) ?? 0)
+      return unread && field in unread ? null : net
+    }
+    const party = text('party')
+    return {
+      place,
+      number: code('number'),
+      day: text('day'),
+      dueOn: text('dueOn'),
+      party,
+      partyNo: party === null ? null : partyNo(party),
+      reference: code('reference'),
+      account: code('account'),
+      description: text('description'),
+      office: text('office'),
+      amount: balance('amount', 'closing'),
+      opening: balance('opening', 'opening'),
+      debit: money('debit'),
+      credit: money('credit'),
+      unread: unread && JSON.stringify(unread),
+    }
+  }
+}
+
+const legalForm =
+  /^(?:บริษัท|บจก|บมจ|ห้างหุ้นส่วน(?:จำกัด|สามัญ)?|หจก|หสม|ร้าน|นางสาว|นาง|นาย|นส)|(?:จำกัด)?(?:มหาชน)?(?:สำนักงานใหญ่)?$|co(?:mpany)?(?:ltd|limited)$/g
+
+/** `หจก. ก ข` and `ห้างหุ้นส่วนจำกัด กข` get one number. */
+function partyNumbers(): (name: string) => number {
+  const byName = new Map<string, number>()
+  const byKey = new Map<string, number>()
+  return (name) =>
+    byName.getOrInsertComputed(name, () => {
+      const key = wordKey(name)
+      return byKey.getOrInsert(key.replace(legalForm, '') || key, byKey.size + 1)
+    })
+}

@@ -1,0 +1,15 @@
+// The thread in which the file of a ledger is read.
+import {limits, rowsBeside, tooManyRows} from '../../platform/sheets/limits.ts'
+import {parseSheets} from '../../platform/sheets/parse-sheet.ts'
+import {answer} from '../../platform/sheets/worker.ts'
+import {mostLedgerRows} from './ledger.ts'
+import {type RowsAsked, type RowsRead, readRows} from './read-rows.ts'
+
+const most = {...limits, rows: mostLedgerRows + rowsBeside, unpackedRows: 1000}
+
+await answer<RowsAsked & {bytes: Uint8Array}, never, RowsRead>(async ({bytes, ...asked}) => {
+  const sheets = await parseSheets(bytes, most).catch((error) => {
+    throw error.told?.key === 'sheet.tooManyRows' ? tooManyRows(mostLedgerRows) : error
+  })
+  return readRows(sheets, asked)
+})
