@@ -14,6 +14,7 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'audit-notice': ['chief-auditor', (id) => `/audit/engagements/${id}/notice/print`],
   'draft-report': ['chief-auditor', (id) => `/audit/engagements/${id}/report/draft-letter`],
   'engagement-report': ['chief-auditor', (id) => `/audit/engagements/${id}/report/print`],
+  'finding-edition': ['chief-auditor', (id) => `/audit/findings/editions/${id}/print`],
   'serious-finding': ['chief-auditor', (id) => `/audit/findings/${id}/urgent-report/print`],
   'audit-charter': ['chief-auditor', (id) => `/audit/charter/${id}/print`],
   'long-term-audit-plan': ['chief-auditor', (id) => `/audit/long-term-plans/${id}/print`],

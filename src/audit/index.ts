@@ -15,6 +15,7 @@ import {judgedEngagement} from './engagement/engagement-judged.ts'
 import {judgedAuditor, judgedAuditUnit} from './facts.ts'
 import {forgetFindingCounts} from './finding/board/board.counts.store.ts'
 import {exportFindingsJob} from './finding/board/board.ts'
+import {editionMatter} from './finding/edition/edition.ts'
 import {judgedFinding} from './finding/judged/judged.ts'
 import {offeredFindings} from './finding/offer/offer.ts'
 import {readLedgerJob} from './ledger/ledger.ts'
@@ -63,6 +64,7 @@ export const audit: Slice = {
     (await import('./plan/annual-audit-plan.paper.ts')).planSheet,
     (await import('./engagement/notice.page.ts')).noticeLetter,
     (await import('./finding/urgent/urgent.paper.ts')).urgentLetter,
+    (await import('./finding/edition/edition.letter.ts')).editionLetter,
     (await import('./report/draft-letter.page.ts')).draftReportLetter,
     (await import('./report/report.paper.ts')).reportSheet,
     (await import('./annual-report/annual-report.paper.ts')).annualReportSheet,
@@ -71,6 +73,7 @@ export const audit: Slice = {
     [planMatter]: async () => (await import('./plan/annual-audit-plan.paper.ts')).planPaper,
     [longTermMatter]: async () => (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermPaper,
     [charterMatter]: async () => (await import('./charter/audit-charter.paper.ts')).charterPaper,
+    [editionMatter]: async () => (await import('./finding/edition/edition.paper.ts')).editionPaper,
     [reportMatter]: async () => (await import('./report/report.paper.ts')).reportPaper,
     [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportPaper,
   },
@@ -81,7 +84,7 @@ export const audit: Slice = {
     population: later(async () => (await import('./paper/sample.actions.ts')).populationIntake),
   },
   tiles: later(async () => (await import('./tiles.ts')).tiles),
-  panels: later(async () => (await import('./finding/follow-up/follow-up.page.ts')).followUpPanels),
+  panels: later(async () => (await import('./panels.ts')).panels),
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
   jobs: {

@@ -6,8 +6,10 @@ import {charterRoutes} from './charter/audit-charter.routes.ts'
 import {draftDiscardRoutes} from './draft-discard.routes.ts'
 import {engagementRoutes} from './engagement/engagement.routes.ts'
 import {stepRoutes} from './engagement/step.routes.ts'
+import {replyRoutes} from './finding/answer/answer.routes.ts'
 import {boardRoutes} from './finding/board/board.routes.ts'
 import {draftRoutes} from './finding/draft/draft.routes.ts'
+import {editionRoutes} from './finding/edition/edition.routes.ts'
 import {findingRoutes} from './finding/finding.routes.ts'
 import {followUpRoutes} from './finding/follow-up/follow-up.routes.ts'
 import {followUpReportRoutes} from './finding/follow-up-report/follow-up-report.routes.ts'
@@ -69,6 +71,8 @@ export const routes: DefinePages = (router, parts) => {
   followUpRoutes(router, parts)
   auditeeRoutes(router, parts)
   draftRoutes(router, parts)
+  editionRoutes(router, parts)
+  replyRoutes(router, parts)
   urgentRoutes(router, parts)
   findingRoutes(router, parts)
   reportRoutes(router, parts)

@@ -28,6 +28,15 @@ async function take(page: Page, address: string, go: string, typed: Record<strin
   await fillIn(page, typed)
 }
 
+/** The second person opens what is proposed for a finding, and issues it. */
+async function issue(page: Page, finding: string): Promise<void> {
+  await page.goto(finding)
+  await page.locator('main .notice a[href*="/editions/"]').click()
+  await page.getByRole('button', {name: 'เห็นชอบและแจ้งหน่วยรับตรวจ'}).click()
+  await page.getByRole('link', {name: 'พิมพ์หนังสือแจ้งหน่วยรับตรวจ'}).waitFor()
+}
+
+const mistaken = 'จัดซื้อโดยไม่ผ่านระบบ'
 const finding = {
   title: 'เบิกค่าเดินทางโดยไม่มีใบสำคัญ',
   severity: 'สูง',
@@ -115,6 +124,10 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await follow(auditor, '/findings/new')
   await fillIn(auditor, finding)
   const found = new URL(auditor.url()).pathname
+  await auditor.goto(`${engagement}/findings`)
+  await follow(auditor, '/findings/new')
+  await fillIn(auditor, {...finding, title: mistaken})
+  const wrong = new URL(auditor.url()).pathname
   await take(chief, engagement, 'สิ้นสุดการปฏิบัติงานภาคสนาม', {onDay: today})
   t.is(await state(chief), 'ร่างรายงาน')
 
@@ -126,13 +139,52 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await contact.goto('/audits')
   await contact.locator('main a.row-link', {hasText: finding.title}).click()
   await follow(contact, '/response')
-  const answer = {stance: 'agree', action: 'เรียกใบสำคัญครบแล้ว', owner: 'หัวหน้ากลุ่มงานบัญชี', actionDueOn: '28/2/2570'}
-  await fillIn(contact, answer)
+  await fillIn(contact, {stance: 'disagree', reasons: 'ใบสำคัญเก็บไว้ที่อำเภอ'}, 'หนังสืออำเภอ.pdf')
   t.is(await contact.locator('main form[action$="/confirmation"]').count(), 0, 'his head confirms')
   const agencySide = new URL(contact.url()).pathname
   await head.goto('/audits')
   await head.locator('main a.row-link', {hasText: finding.title}).click()
   await press(head, '/confirmation')
+
+  // what the agency sent becomes evidence, and the auditors correct their finding by it
+  await auditor.goto(paper)
+  await follow(auditor, '/evidence/sent')
+  await auditor.getByRole('checkbox', {name: 'หนังสืออำเภอ.pdf'}).check()
+  await fillIn(auditor, {})
+  t.regex(await auditor.locator('#evidence').innerText(), /หนังสืออำเภอ\.pdf.*มากับคำชี้แจง/s)
+  await press(auditor, '/signature')
+  await chief.goto(paper)
+  await follow(chief, '/review')
+  await fillIn(chief, {note: 'ตรวจหลักฐานเพิ่มแล้ว'})
+  await auditor.goto(found)
+  await follow(auditor, '/editions/amendment')
+  await fillIn(auditor, {reason: 'พบใบสำคัญเพิ่ม 3 รายการ', conditionFound: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'})
+  t.is(await auditor.locator('main form[action$="/issue"]').count(), 0, 'not his own')
+  await blocked(t, chief, engagement, /รอสอบทาน/, 'เสนอรายงาน')
+  await issue(chief, found)
+  await chief.goto(wrong)
+  await follow(chief, '/editions/withdrawal')
+  await fillIn(chief, {reason: 'ได้รับยกเว้นจากกรมบัญชีกลาง'})
+  await issue(auditor, wrong)
+  await contact.goto(wrong.replace('/audit/', '/audits/'))
+  t.regex(await contact.locator('#editions').innerText(), /การถอนข้อตรวจพบ.*ได้รับยกเว้น/s)
+  await contact.goto(agencySide)
+  t.regex(await contact.locator('#editions').innerText(), /พบใบสำคัญเพิ่ม.*12 รายการ.*9 รายการ/s)
+  await follow(contact, '/response')
+  await fillIn(contact, {
+    stance: 'in-part',
+    action: 'เรียกเงินคืน 8 รายการ',
+    owner: finding.owner,
+    actionDueOn: '28/2/2570',
+  })
+  await head.goto(agencySide)
+  await press(head, '/confirmation')
+  await blocked(t, chief, engagement, /ยังไม่ได้ตอบคำชี้แจง/, 'เสนอรายงาน')
+  await auditor.goto(found)
+  await follow(auditor, '/reply')
+  await fillIn(auditor, {reply: 'ต้องเรียกคืนทั้ง 9 รายการ'})
+  await head.reload()
+  t.regex(await head.locator('#response').innerText(), /ต้องเรียกคืนทั้ง 9 รายการ/)
 
   await auditor.goto(engagement)
   for (const at of [0, 1]) {
@@ -154,6 +206,10 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await blocked(t, chief, engagement, /ผู้ว่า/, 'ปิดงาน')
   await governor.goto('/decisions')
   await governor.locator('tbody tr', {hasText: 'รายงานผลการตรวจสอบ'}).getByRole('link').first().click()
+  t.regex(
+    await governor.locator('article.paper').innerText(),
+    /9 รายการ.*ฉบับที่ 2.*เห็นด้วยบางส่วน.*เก็บไว้ที่อำเภอ.*หนังสืออำเภอ\.pdf.*ต้องเรียกคืนทั้ง 9.*ถอนภายหลัง.*ได้รับยกเว้น/s,
+  )
   await governor.getByRole('radio', {name: /^สั่งการตามที่เสนอ/}).check()
   await governor.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
   await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()

@@ -54,12 +54,10 @@ export type Client = {
   getJson(path: string): Promise<Answer>
   post(path: string, fields?: Record<string, string | string[]>, headers?: Record<string, string>): Promise<Answer>
   postJson(path: string, fields?: object): Promise<Answer>
-  upload(
-    path: string,
-    fields: Record<string, string>,
-    file: {field: string; name: string; bytes: Uint8Array},
-  ): Promise<Answer>
+  upload(path: string, fields: Record<string, string>, files: SentFile | SentFile[]): Promise<Answer>
 }
+
+type SentFile = {field: string; name: string; bytes: Uint8Array}
 
 /** Serves the application on a free port until the test ends. */
 export async function serve(t: ExecutionContext, parts: Parts): Promise<Client> {
@@ -102,10 +100,11 @@ function clientOf(url: string, cookie: string | null): Client {
     post: (path, fields = {}, headers) => ask(path, {method: 'POST', body: form(fields)}, headers),
     postJson: (path, fields = {}) =>
       ask(path, {method: 'POST', body: JSON.stringify(fields)}, {...json, 'content-type': 'application/json'}),
-    upload: (path, fields, file) => {
+    upload: (path, fields, files) => {
       const body = new FormData()
       for (const [name, value] of Object.entries(fields)) body.append(name, value)
-      body.append(file.field, new Blob([file.bytes as Uint8Array<ArrayBuffer>]), file.name)
+      for (const file of [files].flat())
+        body.append(file.field, new Blob([file.bytes as Uint8Array<ArrayBuffer>]), file.name)
       return ask(path, {method: 'POST', body})
     },
   }

@@ -3,11 +3,12 @@ import type {FieldDefinition} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import {editionOf} from '../finding/answer/answer.ts'
 import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
 import type {FindingResponseTable} from '../finding/tables.ts'
 import type {PageReader} from '../reader.ts'
 import {agencyFindingAddress, noticesAddress} from './notice.ts'
-import {stances} from './response.ts'
+import {type currentOf, stances} from './response.ts'
 
 /** The field for files of evidence, shared by several forms. */
 export const evidenceField: FieldDefinition = {
@@ -43,10 +44,13 @@ const placeOf = (
   }
 }
 
-/** `confirms`: the reader heads the agency. His answer is confirmed with it unless he unticks the box. */
+/**
+ * `confirms`: the reader heads the agency. His answer is confirmed with it unless he unticks the box. A further answer
+ * begins with the words of the last.
+ */
 export function responseForm(
   finding: FindingRow,
-  {waiting, confirms}: {waiting: FindingResponseTable | null; confirms: boolean},
+  {waiting, confirmed, confirms}: ReturnType<typeof currentOf> & {confirms: boolean},
   given: Given,
   reader: PageReader,
 ) {
@@ -89,6 +93,7 @@ export function responseForm(
       help: 'auditee.responseForm.actionHelp',
       optional: true,
     },
+    {...evidenceField, label: 'answer.files'},
     ...(confirms
       ? [
           {
@@ -103,17 +108,19 @@ export function responseForm(
   ]
   // only on a new form: after a refusal the box stays as he left it
   const confirm: Record<string, string> = confirms && given.values === null ? {confirm: 'yes'} : {}
-  const values: Record<string, string> = waiting
+  const last = waiting ?? confirmed
+  const values: Record<string, string> = last
     ? {
         ...confirm,
-        stance: waiting.stance,
-        reasons: waiting.reasons ?? '',
-        action: waiting.action ?? '',
-        owner: waiting.owner ?? '',
-        actionDueOn: waiting.actionDueOn === null ? '' : formatDay(waiting.actionDueOn, lang, 'numeric'),
+        stance: last.stance,
+        reasons: last.reasons ?? '',
+        action: last.action ?? '',
+        owner: last.owner ?? '',
+        actionDueOn: last.actionDueOn === null ? '' : formatDay(last.actionDueOn, lang, 'numeric'),
       }
     : confirm
-  return formPage(placeOf(finding, 'responseForm', 'response', reader, waiting?.version ?? 0), fields, given, t, values)
+  const place = placeOf(finding, 'responseForm', 'response', reader, waiting?.version ?? 0)
+  return formPage({...place, hidden: [{name: 'edition', value: String(editionOf(finding))}]}, fields, given, t, values)
 }
 
 export const returnForm = (finding: FindingRow, waiting: FindingResponseTable, given: Given, reader: PageReader) =>

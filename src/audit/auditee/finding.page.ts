@@ -4,10 +4,12 @@ import type {ShownFile} from '../../platform/files/index.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
+import {shownAnswer} from '../finding/answer/answer.page.ts'
+import {shownEdition} from '../finding/edition/edition.page.ts'
 import {longParts} from '../finding/finding.ts'
 import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
 import {isFollowedUp, isUnderWay} from '../finding/follow-up/follow-up.ts'
-import type {FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
+import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
 import type {PageReader} from '../reader.ts'
 import {completionOf} from './completion.page.ts'
 import {mergedWords} from './notice.page.ts'
@@ -26,6 +28,8 @@ export type AgencyFindingRead = {
   finding: FindingRow
   responses: FindingResponseTable[]
   followUps: FollowUpTable[]
+  /** Only those that were issued. */
+  editions: FindingEditionTable[]
   files: ReadonlyMap<string, ShownFile[]>
   successor: Successor | null
   /** Whether anybody can confirm in the name of the agency. */
@@ -59,24 +63,6 @@ function stepOf(row: FollowUpTable, files: ReadonlyMap<string, ShownFile[]>, {t}
   }
 }
 
-export function responseOf(row: FindingResponseTable, {t}: Pick<PageReader, 't'>) {
-  return {
-    stance: t(`auditee.stance.${row.stance}`),
-    reasons: row.reasons,
-    action: row.action,
-    owner: row.owner,
-    actionDueOn: row.actionDueOn,
-    givenByName: row.givenByName,
-    givenOn: row.givenOn,
-    confirmedByName: row.confirmedByName,
-    confirmedOn: row.confirmedOn,
-    returned:
-      row.returnedOn === null
-        ? null
-        : {name: row.returnedByName ?? '', onDay: row.returnedOn, words: row.returnedWords ?? ''},
-  }
-}
-
 /** The page of an issued finding: what was found, the agency's response, and the progress. */
 export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
   const {finding, responses, followUps, files, successor} = read
@@ -103,15 +89,18 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
     badge: {tone: agencyFindingTones[state], label: t(`auditee.finding.state.${state}`)},
     merged: mergedWords(finding, successor, reader),
     facts: factsOf(finding, reader),
+    changed: changedWords(read, t),
+    editions: read.editions.toReversed().map((row) => shownEdition(row, reader)),
     parts: longParts.flatMap((part) => {
       const words = finding[part]
       return words === null ? [] : [{label: t(`finding.field.${part}`), words}]
     }),
-    waiting: waiting && responseOf(waiting, reader),
-    confirmed: confirmed && responseOf(confirmed, reader),
+    waiting: open && waiting ? shownAnswer(waiting, read, t) : null,
+    removals: mayAnswer && waiting ? (files.get(waiting.id) ?? []).map((file) => removalButton(file, address, t)) : [],
+    confirmed: confirmed && shownAnswer(confirmed, read, t),
     earlier: responses
       .filter((row) => row.confirmedOn !== null && row.id !== confirmed?.id)
-      .map((row) => responseOf(row, reader)),
+      .map((row) => shownAnswer(row, read, t)),
     answer: answers
       ? {
           href: `${address}/response`,
@@ -120,7 +109,8 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
       : null,
     confirmation: confirms ? confirmationButton(waiting, address, t) : null,
     giveBack: confirms ? `${address}/return` : null,
-    awaitsHead: waiting !== null && waiting.returnedOn === null && !confirms ? t('auditee.response.awaitsHead') : null,
+    awaitsHead:
+      open && waiting !== null && waiting.returnedOn === null && !confirms ? t('auditee.response.awaitsHead') : null,
     completion: completionOf(read, reader),
     progress: acts ? `${address}/progress` : null,
     extension: acts && finding.extensionAskedOn === null ? `${address}/extension` : null,
@@ -128,6 +118,28 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
     steps: [...followUps].reverse().map((row) => stepOf(row, files, reader)),
   }
 }
+
+/** What the agency must not overlook: the finding was withdrawn, or it has yet to answer an amendment. */
+function changedWords({finding, editions}: AgencyFindingRead, t: PageReader['t']): string | null {
+  const last = editions.at(-1)
+  if (!last || (last.kind === 'amendment' && finding.state !== 'issued')) return null
+  return t(`edition.told.${last.kind}`, {
+    edition: last.edition,
+    day: last.endedOn ?? '',
+    due: finding.responseDueOn ?? '',
+  })
+}
+
+const removalButton = ({id, name}: ShownFile, address: string, t: PageReader['t']) =>
+  confirmButton(
+    {
+      action: `${address}/response/files/${id}/removal`,
+      label: t('finding.file.remove', {name}),
+      what: t('answer.removeWhat'),
+      danger: true,
+    },
+    t,
+  )
 
 function factsOf(finding: FindingRow, {lang, t}: PageReader) {
   const fact = (label: string, value: string | null, more: {href?: string | null; note?: string | null} = {}) => ({
@@ -147,6 +159,9 @@ function factsOf(finding: FindingRow, {lang, t}: PageReader) {
       note: finding.sourceLetter,
     }),
     fact('auditee.finding.issuedOn', day(finding.issuedOn)),
+    ...(finding.state === 'issued' && finding.responseDueOn !== null
+      ? [fact('auditee.notice.responseDueOn', day(finding.responseDueOn))]
+      : []),
     fact('auditee.finding.owner', finding.owner),
     fact('auditee.finding.dueOn', day(finding.dueOn), {
       note: finding.extensionAskedOn === null ? null : t('auditee.finding.extensionWaits'),

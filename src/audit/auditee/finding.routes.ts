@@ -1,7 +1,7 @@
 import {successorOf} from '../../personnel/index.ts'
 import {can} from '../../platform/access/ability.ts'
 import {filesForMany} from '../../platform/files/index.ts'
-import type {Ctx} from '../../platform/http/context.ts'
+import type {Ctx, Upload} from '../../platform/http/context.ts'
 import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
@@ -10,6 +10,8 @@ import {conflict, forbidden, type Message, notFound} from '../../platform/refusa
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {inWork, type Work} from '../../platform/work.ts'
 import {type Attached, saidOf, uploadsOf} from '../attachments.ts'
+import {answerFiles} from '../finding/answer/answer.ts'
+import {editionsOf} from '../finding/edition/edition.store.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from '../finding/follow-up/follow-up.store.ts'
 import {agencyFiles, isFollowedUp, isUnderWay} from '../finding/follow-up/follow-up.ts'
 import {readerOf} from '../reader.ts'
@@ -19,7 +21,7 @@ import {agencyFindingPage} from './finding.page.ts'
 import {completionReturnForm, extensionForm, progressForm, responseForm, returnForm} from './finding-form.page.ts'
 import {agencyFindingAddress} from './notice.ts'
 import {askExtension, reportProgress} from './progress.actions.ts'
-import {confirmResponse, giveResponse, returnResponse} from './response.actions.ts'
+import {confirmResponse, giveResponse, removeFromResponse, returnResponse} from './response.actions.ts'
 import {
   currentOf,
   extensionAsked,
@@ -39,6 +41,11 @@ export function agencyFindingRoutes(router: Routes, parts: Parts): void {
     show: (ctx, given) => showResponse(ctx, parts, given),
     submit: (ctx) => submitResponse(ctx, parts),
   })
+  actionRoute(router, `${one}/response/files/:file/removal`, (ctx) =>
+    change(ctx, parts, {key: 'finding.said.fileRemoved'}, (work, id) =>
+      removeFromResponse(work, id, String(ctx.params.file)),
+    ),
+  )
   actionRoute(router, `${one}/confirmation`, (ctx) =>
     change(ctx, parts, {key: 'auditee.said.confirmed'}, (work, id) =>
       confirmResponse(work, id, readForm(responseConfirmed, ctx.state.body)),
@@ -71,7 +78,10 @@ export function agencyFindingRoutes(router: Routes, parts: Parts): void {
       const finding = await underWay(ctx, parts, given)
       show(ctx, parts, 'form', progressForm(finding, given, readerOf(ctx, parts)), given.status)
     },
-    submit: (ctx) => submitProgress(ctx, parts),
+    submit: (ctx) =>
+      changeWithFiles(ctx, parts, 'auditee.said.progress', (work, id, files) =>
+        reportProgress(work, id, readForm(progressTold, ctx.state.body), files),
+      ),
   })
   formRoute(router, {
     path: `${one}/extension`,
@@ -98,16 +108,21 @@ async function showFinding(ctx: Ctx, parts: Parts): Promise<void> {
   const finding = await findingOf(ctx, parts)
   const reader = readerOf(ctx, parts)
   const followUps = await followUpsOf(db, finding.id)
+  const responses = await responsesOf(db, finding.id)
+  const filesOf = (subject: string, rows: {id: string}[]) =>
+    filesForMany(
+      parts,
+      subject,
+      rows.map(({id}) => id),
+      reader.t,
+    )
   const read = {
     finding,
-    responses: await responsesOf(db, finding.id),
+    responses,
     followUps,
-    files: await filesForMany(
-      parts,
-      agencyFiles,
-      followUps.map(({id}) => id),
-      reader.t,
-    ),
+    editions:
+      finding.edition === null ? [] : (await editionsOf(db, finding.id)).filter(({state}) => state === 'issued'),
+    files: new Map([...(await filesOf(agencyFiles, followUps)), ...(await filesOf(answerFiles, responses))]),
     successor: finding.agencyClosedOn === null ? null : await successorOf(db, finding.agencyId),
     headed: finding.doneAwaitsHeadOn === null || (await isHeaded(db, finding.agencyId, reader.today)),
   }
@@ -129,15 +144,17 @@ async function showResponse(ctx: Ctx, parts: Parts, given: Given): Promise<void>
   const finding = await findingOf(ctx, parts)
   const reader = readerOf(ctx, parts)
   if (given.values === null && !isFollowedUp(finding)) throw conflict('auditee.problem.findingOver')
-  const {waiting} = currentOf(await responsesOf(parts.db, finding.id))
+  const current = currentOf(await responsesOf(parts.db, finding.id))
   const confirms = can(reader.ability, 'confirm', 'Finding', finding)
-  show(ctx, parts, 'form', responseForm(finding, {waiting, confirms}, given, reader), given.status)
+  show(ctx, parts, 'form', responseForm(finding, {...current, confirms}, given, reader), given.status)
 }
 
 async function submitResponse(ctx: Ctx, parts: Parts): Promise<Done> {
   const {confirm} = ctx.state.body
   const key = confirm ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered'
-  return change(ctx, parts, {key}, (work, id) => giveResponse(work, id, readForm(responseGiven, ctx.state.body)))
+  return changeWithFiles(ctx, parts, key, (work, id, files) =>
+    giveResponse(work, id, readForm(responseGiven, ctx.state.body), files),
+  )
 }
 
 async function showReturn(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
@@ -157,12 +174,17 @@ async function showCompletionReturn(ctx: Ctx, parts: Parts, given: Given): Promi
   show(ctx, parts, 'form', completionReturnForm(finding, given, reader), given.status)
 }
 
-async function submitProgress(ctx: Ctx, parts: Parts): Promise<Done> {
+async function changeWithFiles(
+  ctx: Ctx,
+  parts: Parts,
+  key: string,
+  act: (work: Work, id: string, files: Upload[]) => Promise<Attached>,
+): Promise<Done> {
   let attached: Attached = {kept: 0, repeated: []}
-  const after = await change(ctx, parts, {key: 'auditee.said.progress'}, async (work, id) => {
-    attached = await reportProgress(work, id, readForm(progressTold, ctx.state.body), uploadsOf(ctx.state.uploads))
+  const after = await change(ctx, parts, {key}, async (work, id) => {
+    attached = await act(work, id, uploadsOf(ctx.state.uploads))
   })
-  return {...after, said: saidOf('auditee.said.progress', attached)}
+  return {...after, said: saidOf(key, attached)}
 }
 
 async function change(

@@ -49,7 +49,11 @@ function findingItem(row: AgencyFindingRow, {today, t}: PageReader) {
     title: row.title,
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
     agency: row.agencyName,
-    dueOn: row.nextDueOn,
+    news: [
+      ...(open && row.edition !== null ? [t('edition.name.amendment', {edition: row.edition})] : []),
+      ...(open && row.repliedOn !== null ? [t('answer.replied', {day: row.repliedOn})] : []),
+    ],
+    dueOn: state === 'withdrawn' ? null : row.nextDueOn,
     left: left === null ? null : t(left < 0 ? 'auditee.daysLate' : 'auditee.daysLeft', {days: Math.abs(left)}),
     late: left !== null && left < 0,
     percent: percent === null ? null : t('followUp.percentDone', {percent}),

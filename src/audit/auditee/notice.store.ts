@@ -4,6 +4,7 @@ import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {agencyColumns, withAgency} from '../agency.store.ts'
+import {latestAnswer} from '../finding/answer/answer.store.ts'
 import {openStates} from '../finding/follow-up/follow-up.ts'
 
 /** Only what the agency was told about an engagement. */
@@ -54,7 +55,7 @@ export async function visibleNotice(db: Reader, ability: Ability, id: string): P
 
 /** The day by which the agency has to answer a finding or, once it has answered, to put it right. */
 const nextDueOn = sql<Day | null>`case when ${sql.ref('finding.state')} = 'issued' or ${sql.ref('waiting.id')} is not null
-  then coalesce(${sql.ref('engagement.responseDueOn')}, ${sql.ref('finding.dueOn')}) else ${sql.ref('finding.dueOn')} end`
+  then coalesce(${sql.ref('finding.answerDueOn')}, ${sql.ref('engagement.responseDueOn')}, ${sql.ref('finding.dueOn')}) else ${sql.ref('finding.dueOn')} end`
 
 /** Only what was issued of a finding, with the response that waits for the head, if any. */
 const findings = (db: Reader, ability: Ability, action: 'answer' | 'confirm') =>
@@ -74,6 +75,7 @@ const findings = (db: Reader, ability: Ability, action: 'answer' | 'confirm') =>
       'finding.source',
       'finding.state',
       'finding.issuedOn',
+      'finding.edition',
       'finding.percent',
       'finding.doneAwaitsHeadOn',
       'finding.doneReportedOn',
@@ -83,6 +85,11 @@ const findings = (db: Reader, ability: Ability, action: 'answer' | 'confirm') =>
       'waiting.id as waitingId',
       'waiting.returnedOn as waitingReturnedOn',
     ])
+    .select((select) =>
+      latestAnswer(select as never)
+        .select('findingResponse.repliedOn')
+        .as('repliedOn'),
+    )
     .select(nextDueOn.as('nextDueOn'))
     .select(agencyColumns)
     .where(visible(ability, action, 'Finding', 'finding'))

@@ -1,5 +1,9 @@
+import {filesOfRecord, removeFile} from '../../platform/files/index.ts'
+import type {Upload} from '../../platform/http/context.ts'
 import {conflict, invalidField, notFound} from '../../platform/refusal.ts'
 import type {Work} from '../../platform/work.ts'
+import {type Attached, attachAll} from '../attachments.ts'
+import {answerFiles, editionOf} from '../finding/answer/answer.ts'
 import {findings} from '../finding/finding.store.ts'
 import {answers, type FindingRow, findingFor, responsesOf} from '../finding/follow-up/follow-up.store.ts'
 import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
@@ -19,28 +23,37 @@ export async function findingAsked(work: Work, id: string, action: 'answer' | 'c
 }
 
 /**
- * A confirmed answer is part of the report, so it is fixed once the report has gone up. A first answer is never too
- * late.
+ * A confirmed answer is part of the report, so it is fixed once the report has gone up. A first answer to an
+ * edition is never too late.
  */
 export const mayAnswerAnew = (
-  {reportSubmittedOn}: Pick<FindingRow, 'reportSubmittedOn'>,
+  {state, reportSubmittedOn}: Pick<FindingRow, 'state' | 'reportSubmittedOn'>,
   confirmed: boolean,
-): boolean => !confirmed || reportSubmittedOn === null
+): boolean => !confirmed || state === 'issued' || reportSubmittedOn === null
 
 /**
  * Prepares an answer, or corrects it before it is confirmed. The head of the agency can confirm it in the same step.
- * @throws Refusal conflict: changed meanwhile, or the report with the confirmed answer has gone up
+ * @throws Refusal conflict: changed or amended meanwhile, or the report with the confirmed answer has gone up; invalid
+ * at `files`
  */
-export async function giveResponse(work: Work, id: string, {confirm, version, ...given}: ResponseGiven): Promise<void> {
+export async function giveResponse(
+  work: Work,
+  id: string,
+  {confirm, version, edition, ...given}: ResponseGiven,
+  uploads: readonly Upload[] = [],
+): Promise<Attached> {
   const {seen, finding} = await findingAsked(work, id, 'answer')
   if (confirm) work.require('confirm', 'Finding', seen)
   if (given.actionDueOn !== null && given.actionDueOn < work.today)
     throw invalidField('actionDueOn', 'auditee.problem.dayPast')
-  const {waiting, confirmed} = currentOf(await responsesOf(work.db, id))
+  const all = await responsesOf(work.db, id)
+  const {waiting, confirmed} = currentOf(all)
+  if (edition !== undefined && edition !== editionOf(finding)) throw conflict('answer.problem.amended')
   if ((waiting?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (!mayAnswerAnew(seen, confirmed !== null)) throw conflict('auditee.problem.reportOut')
   const said = {
     ...given,
+    edition: finding.edition,
     givenBy: work.actor.accountId,
     givenByName: work.actor.name,
     givenOn: work.today,
@@ -49,7 +62,20 @@ export async function giveResponse(work: Work, id: string, {confirm, version, ..
   const {unitId} = finding
   if (waiting) await answers.change(work, waiting, said, 'response-changed', {unitId})
   const answerId = waiting?.id ?? (await answers.add(work, {...said, findingId: id}, 'response-prepared', {unitId}))
+  const earlier = all.map((row) => row.id)
+  const attached = await attachAll(work, uploads, {subject: answerFiles, subjectId: answerId, unitId, earlier})
   if (confirm) await makeOfficial(work, finding, await answers.locked(work, answerId, null))
+  return attached
+}
+
+/** Takes a file out of an answer that is not confirmed. Whoever read the answer before reads it again to confirm it. */
+export async function removeFromResponse(work: Work, id: string, fileId: string): Promise<void> {
+  const {finding} = await findingAsked(work, id, 'answer')
+  const {waiting} = currentOf(await responsesOf(work.db, id))
+  if (!waiting) throw conflict('answer.problem.confirmed')
+  if (!(await filesOfRecord(work.db, answerFiles, waiting.id)).some((file) => file.id === fileId)) throw notFound()
+  await removeFile(work, fileId)
+  await answers.change(work, waiting, {}, 'response-changed', {unitId: finding.unitId})
 }
 
 const notReturned = {returnedByName: null, returnedOn: null, returnedWords: null}

@@ -16,7 +16,7 @@ export const stances = ['agree', 'in-part', 'disagree'] as const
 
 const version = z.coerce.number().int().catch(0)
 
-/** `confirm`: the head of the agency answers and confirms in one step. */
+/** `confirm`: the head of the agency answers and confirms in one step. `edition`: of the finding, as it was read. */
 export const responseGiven = alsoBetween(
   z.object({
     stance: choice(stances),
@@ -25,6 +25,7 @@ export const responseGiven = alsoBetween(
     owner: optionalText(240),
     actionDueOn: optionalThaiDate(),
     confirm: flag(),
+    edition: z.coerce.number().int().min(1).optional().catch(undefined),
     version,
   }),
   ({stance, reasons, action, owner, actionDueOn}) => {

@@ -7,6 +7,7 @@ import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {auditorsToJudgeOn, auditUnits, recordsOf} from '../auditor/auditor.store.ts'
 import type {AtReport} from '../engagement/at-report.ts'
+import {latestAnswer} from '../finding/answer/answer.store.ts'
 import {chartersConducted, plansConducted} from './planning.store.ts'
 
 export type ConductRows = Awaited<ReturnType<typeof conductRows>>
@@ -172,16 +173,11 @@ const findingsSince = (db: Reader, unitId: string, since: Day) =>
         written(`finding.${part}`).as(part),
       ),
     )
-    .select((select) =>
-      select
-        .selectFrom('findingResponse')
-        .select('stance')
-        .whereRef('findingResponse.findingId', '=', 'finding.id')
-        .where('confirmedOn', 'is not', null)
-        .orderBy('id', 'desc')
-        .limit(sql.lit(1))
-        .as('stance'),
-    )
+    .select((select) => [
+      latestAnswer(select).select('stance').as('stance'),
+      latestAnswer(select).select('confirmedOn').as('answeredOn'),
+      latestAnswer(select).select('reportedOn').as('answerReportedOn'),
+    ])
     .where(openSince(unitId, since))
     .where((where) => where.or([where('issuedOn', 'is not', null), where('seriousNotedOn', 'is not', null)]))
     .where('state', '<>', 'withdrawn')

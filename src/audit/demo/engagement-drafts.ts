@@ -10,7 +10,9 @@ import {severitiesOn} from '../finding/severity.ts'
 import {reportUrgently} from '../finding/urgent/urgent.actions.ts'
 import {recordMeeting} from '../meeting/audit-meeting.actions.ts'
 import {standing, type Telling} from './engagement-deeds.ts'
+import {replied, revised} from './engagement-heard.ts'
 import type {DemoFinding} from './engagement-story.ts'
+import {textFile} from './text-file.ts'
 
 /** How many days after the start of fieldwork the draft report is sent, and how many days later it is answered. */
 export const draftAt = 38
@@ -79,14 +81,18 @@ export function issued(told: Telling): void {
     const responseDueOn = addDays(work.today, 22)
     await issueDraft(work, parts, ids.engagement, {onDay: work.today, letter: `${letter}.1`, responseDueOn, version})
   })
-  for (const at of story.findings.keys()) answered(told, at)
+  for (const at of story.findings.keys()) {
+    revised(told, at, draftAt + 3)
+    answered(told, at)
+  }
 }
 
 /** The contact prepares the answer and the head confirms it. Without a contact, the head does both in one step. */
-function answered({story, ids, put, desk, reaches}: Telling, at: number): void {
+function answered(told: Telling, at: number): void {
+  const {story, ids, put, desk, reaches} = told
   const finding = story.findings[at]
   if (!finding?.answer || !desk.head) return
-  const {stance, action, reasons, waits} = finding.answer
+  const {stance, action, reasons, waits, file} = finding.answer
   const day = reaches('final-report') ? answeredAt : draftAt + 6
   const given = {
     stance,
@@ -97,11 +103,14 @@ function answered({story, ids, put, desk, reaches}: Telling, at: number): void {
   put(day, desk.contact || desk.head, (work) => {
     const actionDueOn = action === null ? null : addDays(work.today, Math.max(10, finding.dueIn - 20))
     const confirm = !desk.contact
-    return giveResponse(work, ids.findings[at] ?? '', {...given, actionDueOn, confirm, version: 0})
+    const files = file ? [textFile(file, reasons ?? '')] : []
+    return giveResponse(work, ids.findings[at] ?? '', {...given, actionDueOn, confirm, version: 0}, files)
   })
-  if (!desk.contact || waits) return
-  put(day + 2, desk.head, async (work) => {
-    const version = (await responsesOf(work.db, ids.findings[at] ?? '')).at(-1)?.version ?? 0
-    await confirmResponse(work, ids.findings[at] ?? '', {version})
-  })
+  if (desk.contact && waits) return
+  if (desk.contact)
+    put(day + 2, desk.head, async (work) => {
+      const version = (await responsesOf(work.db, ids.findings[at] ?? '')).at(-1)?.version ?? 0
+      await confirmResponse(work, ids.findings[at] ?? '', {version})
+    })
+  if (reaches('final-report')) replied(told, at, day + 4)
 }

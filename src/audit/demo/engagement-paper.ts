@@ -8,6 +8,7 @@ import {samplePaper} from '../paper/sample.actions.ts'
 import {openPaper} from '../paper/working-paper.actions.ts'
 import {notesOf, papers} from '../paper/working-paper.store.ts'
 import type {Telling} from './engagement-deeds.ts'
+import {restOnDelivery} from './engagement-heard.ts'
 import type {DemoProcedure} from './engagement-kit.ts'
 import {textFile} from './text-file.ts'
 
@@ -34,7 +35,8 @@ export function paper(told: Telling, {at, procedure, until}: PaperTold): void {
     )
 }
 
-async function written(work: Work, {ids}: Telling, at: number, procedure: DemoProcedure): Promise<void> {
+async function written(work: Work, told: Telling, at: number, procedure: DemoProcedure): Promise<void> {
+  const {ids} = told
   const {subject, purpose, source, what, result, conclusion, drawn} = procedure
   const id = await openPaper(work, ids.engagement, {
     reference: `A-${at + 1}`,
@@ -64,6 +66,7 @@ async function written(work: Work, {ids}: Telling, at: number, procedure: DemoPr
     })
   }
   await addEvidence(work, ids.engagement, id, textFile(`สรุปผล ${subject}.txt`, `${subject}\n${what}\n${result}`))
+  if (at === 0) await restOnDelivery(work, told, id)
 }
 
 type Noted = {day: number; preparer: string; reviewer: string; clears: boolean}

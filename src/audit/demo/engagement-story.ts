@@ -31,7 +31,16 @@ export type DemoFinding = {
   damage?: number
   toReturn?: number
   /** Without it, the agency does not answer. */
-  answer?: {stance: 'agree' | 'in-part' | 'disagree'; action: string | null; reasons?: string; waits?: true}
+  answer?: {
+    stance: 'agree' | 'in-part' | 'disagree'
+    action: string | null
+    reasons?: string
+    waits?: true
+    file?: string
+    reply?: string
+  }
+  /** After the draft was sent, it is amended to what was `found` then or, without that, withdrawn. */
+  revised?: {reason: string; found?: string}
   steps?: FindingStep[]
 }
 

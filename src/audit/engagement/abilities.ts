@@ -31,7 +31,7 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
     allow(['draft', 'follow-up', 'verify', 'close', 'correct'], 'Finding', unit)
     allow('ask', 'DocumentRequest', unit)
     allow('draft', 'AnnualAuditReport', unit)
-    allow('read', 'Decision', {...unit, matter: {$in: ['engagement-report', 'annual-audit-report']}})
+    allow('read', 'Decision', {...unit, matter: {$in: ['engagement-report', 'annual-audit-report', 'finding-edition']}})
   }
   const headed = {unitId: {$in: units('chief-auditor')}}
   if (has('chief-auditor')) {

@@ -2,6 +2,8 @@
 import {sql} from 'kysely'
 import type {Reader} from '../../platform/db/database.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
+import {heardColumns} from '../finding/answer/answer.store.ts'
+import type {Heard} from '../finding/answer/answer.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {AuditProcedureTable, SignOffTable, WorkingPaperTable} from './tables.ts'
 
@@ -42,11 +44,12 @@ export const proceduresInFile = (db: Reader, engagementId: string): Promise<Audi
 export const signOffsInFile = (db: Reader, engagementId: string): Promise<SignOffTable[]> =>
   db.selectFrom('signOff').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
-/** Its findings by number, each with whether the head of the agency has confirmed a response. */
-export const findingsInFile = (db: Reader, engagementId: string): Promise<FindingTable[]> =>
+/** Its findings by number, each with the agency's answer and a proposed edition. */
+export const findingsInFile = (db: Reader, engagementId: string): Promise<(FindingTable & Heard)[]> =>
   db
     .selectFrom('finding')
     .selectAll()
+    .select(heardColumns)
     .where('engagementId', '=', engagementId)
     .orderBy('number')
     .orderBy('id')

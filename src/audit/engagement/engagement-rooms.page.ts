@@ -65,7 +65,7 @@ function papersRoom({papers}: EngagementFile, {t}: PageReader, line: Line): Room
 }
 
 function findingsRoom({findings}: EngagementFile, {t}: PageReader, line: Line): Room {
-  const count = findings.length
+  const count = findings.filter(({state}) => state !== 'withdrawn').length
   const incomplete = findings.filter(isIncomplete).length
   return incomplete > 0
     ? line('findings', t('engagement.room.findingsIncomplete', {count, incomplete}), 'attention')

@@ -1,6 +1,7 @@
 // The gates between the states of an engagement. They are pure functions, so that page, button and tests always agree.
 import type {Message} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import {awaitsReply} from '../finding/answer/answer.ts'
 import {missingParts} from '../finding/finding.ts'
 import {awaitsAnswer} from '../finding/follow-up/follow-up.ts'
 import {isProgrammeApproved} from '../programme/programme.ts'
@@ -68,12 +69,15 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     if (isConsulting(file.engagement)) return unless(file.engagement.answer !== null, file, 'noAnswer', '#advice')
     const due = file.engagement.responseDueOn
     // an agency that does not answer in time is reported as not having answered
-    const waiting = file.findings.filter((finding) => awaitsAnswer(finding, due, today)).length
+    const waits = (finding: Finding) => awaitsAnswer(finding, finding.answerDueOn ?? due, today)
+    const unreplied = file.findings.filter((finding) => awaitsReply(finding) && !waits(finding)).length
     // a paper that was changed after its review is reviewed again
     const open = file.papers.filter(({state}) => state !== 'reviewed').length
     return [
       ...counted(open, file, 'papersUnreviewed', '/papers'),
-      ...counted(waiting, file, 'responsesMissing', '/findings'),
+      ...counted(file.findings.filter(waits).length, file, 'responsesMissing', '/findings'),
+      ...counted(unreplied, file, 'repliesMissing', '/findings'),
+      ...counted(file.findings.filter(({proposed}) => proposed).length, file, 'editionsWaiting', '/findings'),
       ...counted(
         file.small.objective.filter(({more}) => more === null).length,
         file,

@@ -62,6 +62,6 @@ export const addresseeOf = async (parts: Parts, db: Reader, {agencyId}: Pick<Eng
 export const partiesOf = (
   parts: Pick<Parts, 'slices'>,
   db: Reader,
-  {unitId, agencyId}: EngagementRow,
+  {unitId, agencyId}: Pick<EngagementRow, 'unitId' | 'agencyId'>,
 ): Promise<Named[]> =>
   Promise.all([unitId, agencyId].map(async (id) => ({kind: 'Unit', id, name: await letterheadOf(parts, db, id)})))

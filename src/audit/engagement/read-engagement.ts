@@ -2,6 +2,7 @@
 import type {Reader} from '../../platform/db/database.ts'
 import {decisionAddress} from '../../platform/decision/index.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import type {Heard} from '../finding/answer/answer.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {PaperRef} from '../paper-refs.ts'
 import {type Impairment, impairmentsOf} from '../team/impairment.store.ts'
@@ -24,7 +25,7 @@ export type EngagementFile = {
   small: Record<SmallKind, SmallRecord[]>
   procedures: AuditProcedureTable[]
   papers: PaperInFile[]
-  findings: FindingTable[]
+  findings: (FindingTable & Heard)[]
   signOffs: SignOffTable[]
   /** The impairments of those who are on the team today or will join it. */
   impairments: Impairment[]

@@ -4,6 +4,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {engagementAddress, engagementsAddress, isConsulting, isOver} from '../engagement/engagement.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementTable, FindingTable} from '../tables.ts'
+import {awaitsReply, editionOf, type Heard} from './answer/answer.ts'
 import type {FindingRow} from './finding.store.ts'
 import {findingAddress, findingsOfAddress, missingParts, stateBadge, takesDrafts} from './finding.ts'
 import {severityBadge} from './severity.ts'
@@ -15,7 +16,7 @@ type Known = {severities: readonly string[]; names: ReadonlyMap<string, {name: s
  * `severities`, all findings look the same.
  */
 export const findingsOfEngagement = (
-  findings: readonly FindingTable[],
+  findings: readonly (FindingTable & Heard)[],
   {severities, names}: Known,
   {lang, t}: Pick<PageReader, 'lang' | 't'>,
 ) =>
@@ -29,16 +30,28 @@ export const findingsOfEngagement = (
     state: stateBadge(row, t),
     dueOn: row.dueOn === null ? null : formatDay(row.dueOn, lang, 'short'),
     missing: row.state === 'draft' ? missingWords(row, t) : null,
+    heard: heardWords(row, t),
     /** The governor must be informed and has not been. */
     urgent: row.seriousNotedOn !== null && row.seriousReportedOn === null && row.state !== 'withdrawn',
   }))
+
+/** What became of it since it went to the agency, and what waits for the auditors. */
+const heardWords = (row: FindingTable & Heard, t: Translate): string | null =>
+  [
+    editionOf(row) > 1 && row.state !== 'withdrawn' && t('edition.number', {edition: editionOf(row)}),
+    row.stance && row.state !== 'issued' && t('answer.stance', {stance: row.stance}),
+    awaitsReply(row) && t('answer.awaitsReply'),
+    row.proposed && t('edition.mark'),
+  ]
+    .filter(Boolean)
+    .join(' · ') || null
 
 const missingWords = (row: FindingTable, t: Translate): string | null =>
   missingParts(row)
     .map((part) => t(`finding.field.${part}`))
     .join(', ') || null
 
-type Listed = {engagement: EngagementTable; rows: FindingRow[]; severities: readonly string[]}
+type Listed = {engagement: EngagementTable; rows: (FindingRow & Heard)[]; severities: readonly string[]}
 
 /** `/audit/engagements/:id/findings` */
 export function engagementFindingsPage({engagement, rows, severities}: Listed, reader: PageReader) {

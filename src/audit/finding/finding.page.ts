@@ -10,7 +10,8 @@ import {formatBaht} from '../../platform/thai/money.ts'
 import type {TimelineEvent} from '../../platform/trail/timeline.ts'
 import {engagementAddress, engagementsAddress, isOver} from '../engagement/engagement.ts'
 import type {PageReader} from '../reader.ts'
-import type {EngagementTable} from '../tables.ts'
+import type {EngagementTable, FindingEditionTable} from '../tables.ts'
+import {editionsOfFinding} from './edition/edition.page.ts'
 import type {FindingRow} from './finding.store.ts'
 import {
   findingAddress,
@@ -34,6 +35,7 @@ export type FindingRead = {
   urgent: UrgentStanding | null
   papers: PaperReference[]
   files: Files
+  editions: FindingEditionTable[]
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
 }
@@ -51,8 +53,15 @@ function crumbsAbove({engagementId, engagementTitle}: FindingRow, t: Translate):
 export const findingName = ({number, title, engagementId}: FindingRow, t: Translate): string =>
   engagementId === null ? title : t('finding.numbered', {number, title})
 
+/** The breadcrumbs of a page below a finding. */
+export const crumbsToFinding = (row: FindingRow, t: Translate): Crumb[] => [
+  ...crumbsAbove(row, t),
+  {label: findingName(row, t), href: findingAddress(row.id)},
+]
+
 /** The finding as the audit unit and the governor see it, before and after its issue. */
-export function findingPage(read: FindingRead, {ability, lang, t}: PageReader) {
+export function findingPage(read: FindingRead, reader: PageReader) {
+  const {ability, lang, t} = reader
   const {row, engagement, urgent} = read
   const address = findingAddress(row.id)
   const goesOn = engagement !== undefined && !isOver(engagement)
@@ -108,6 +117,7 @@ export function findingPage(read: FindingRead, {ability, lang, t}: PageReader) {
     edit: edits ? `${address}/edit` : null,
     correct: corrects ? `${address}/correction` : null,
     withdraw: drafts && row.state === 'draft' ? `${address}/withdrawal` : null,
+    editions: engagement ? editionsOfFinding({finding: row, engagement, rows: read.editions}, reader) : null,
     report: tells ? `${address}/urgent-report` : null,
     memo: urgent === null ? null : `${address}/urgent-report/print`,
     print: `${address}/print`,
@@ -133,7 +143,7 @@ export function findingStepPage(
       title: t(`finding.${key}.title`),
       lead: name,
       verb: t(`finding.${key}.submit`),
-      above: [...crumbsAbove(row, t), {label: name, href: back}],
+      above: crumbsToFinding(row, t),
       action: `${back}/${key}`,
       back,
       version: row.version,
@@ -158,6 +168,7 @@ function factsOf({row}: FindingRead, day: (of: string | null) => string | null, 
     fact('finding.field.owner', row.owner),
     fact('finding.field.dueOn', day(row.dueOn)),
     fact('finding.field.issuedOn', day(row.issuedOn)),
+    ...(row.edition === null ? [] : [fact('trail.field.edition', String(row.edition))]),
     ...(row.sourceLetter ? [fact('finding.field.sourceLetter', row.sourceLetter)] : []),
     ...(row.closedOn ? [fact('finding.field.closedOn', day(row.closedOn))] : []),
   ]

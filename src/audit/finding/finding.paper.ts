@@ -45,6 +45,8 @@ export const findingSheet = (row: FindingRow, papers: readonly PaperReference[])
         {label: 'ผู้รับผิดชอบ', value: row.owner ?? '-'},
         {label: 'กำหนดแล้วเสร็จ', value: longDay(row.dueOn)},
         {label: 'แจ้งหน่วยรับตรวจเมื่อ', value: longDay(row.issuedOn)},
+        ...(row.state === 'withdrawn' ? [{label: 'สถานะ', value: words('finding.state.withdrawn')}] : []),
+        ...(row.edition === null ? [] : [{label: 'ฉบับที่', value: String(row.edition)}]),
         {label: 'กระดาษทำการอ้างอิง', value: papers.map(({reference}) => reference).join(', ') || '-'},
       ],
     },

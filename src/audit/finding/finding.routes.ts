@@ -10,6 +10,7 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {readerOf} from '../reader.ts'
+import {editionsOf} from './edition/edition.store.ts'
 import {findingName, findingPage} from './finding.page.ts'
 import {findingSheet} from './finding.paper.ts'
 import {type FindingRow, inspectedFinding} from './finding.store.ts'
@@ -46,6 +47,7 @@ async function showFinding(ctx: Ctx, parts: Parts): Promise<void> {
     urgent: clock && urgentStanding(row, clock, today),
     papers: engagementId === null ? [] : await papersOfFinding(db, engagementId, id),
     files: await filesFor(parts, 'Finding', id, wordsFor(ctx)),
+    editions: row.issuedOn === null ? [] : await editionsOf(db, id),
     panels: await panelsOf(parts, caller, {subject: 'Finding', id}, lang),
     history: await timelineFor(parts, caller, 'Finding', id, lang),
   }

@@ -6,6 +6,8 @@ import {lockRow} from '../../platform/db/dialect.ts'
 import {noun} from '../../platform/noun.ts'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {FindingTable} from '../tables.ts'
+import {heardColumns} from './answer/answer.store.ts'
+import type {Heard} from './answer/answer.ts'
 import {findingAddress} from './finding.ts'
 
 export const findings = noun('finding', {
@@ -48,8 +50,13 @@ export async function inspectedFinding(db: Reader, ability: Ability, id: string)
   return row && withAgency(row)
 }
 
-export async function inspectedFindingsOf(db: Reader, ability: Ability, engagementId: string): Promise<FindingRow[]> {
+export async function inspectedFindingsOf(
+  db: Reader,
+  ability: Ability,
+  engagementId: string,
+): Promise<(FindingRow & Heard)[]> {
   const rows = await withNames(db)
+    .select((select) => heardColumns(select as never))
     .where('finding.engagementId', '=', engagementId)
     .where(visible(ability, 'inspect', 'Finding', 'finding'))
     .orderBy('finding.number')

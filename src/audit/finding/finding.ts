@@ -52,9 +52,9 @@ export const takesDrafts = ({state}: Pick<EngagementTable, 'state'>): boolean =>
   state === 'fieldwork' || state === 'draft-report'
 
 const version = z.coerce.number().int().catch(0)
-const each = <Name extends string, Field>(names: readonly Name[], field: () => Field) =>
+export const each = <Name extends string, Field>(names: readonly Name[], field: () => Field) =>
   Object.fromEntries(names.map((name) => [name, field()])) as Record<Name, Field>
-const many = z
+export const many = z
   .union([z.string(), z.array(z.string())])
   .nullish()
   .transform((given) => [...new Set([given ?? []].flat().filter(Boolean))])

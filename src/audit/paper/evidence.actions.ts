@@ -1,14 +1,23 @@
 import {createHash} from 'node:crypto'
 import {removeFile, storeFile, tidyName} from '../../platform/files/index.ts'
 import type {Upload} from '../../platform/http/context.ts'
+import {idPattern} from '../../platform/ids.ts'
 import {conflict, invalidField} from '../../platform/refusal.ts'
 import type {Work} from '../../platform/work.ts'
 import type {EvidenceTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {deleteReferencesTo} from './cross-reference.store.ts'
 import {evidence, sameContent, setReplacedBy} from './evidence.store.ts'
+import {sentFiles} from './evidence-sent.store.ts'
+import {mostSent, originOf} from './evidence-sent.ts'
 import {paperToWrite, writeInPaper} from './working-paper.actions.ts'
 import {signaturesOf} from './working-paper.store.ts'
 import {restsOn} from './working-paper.ts'
+
+/** An engagement holds the same content once. @throws Refusal invalid at the field */
+async function assertNew(work: Work, {engagementId}: WorkingPaperTable, sha256: string, field: string): Promise<void> {
+  const there = await sameContent(work.db, engagementId, sha256)
+  if (there) throw invalidField(field, 'paper.problem.sameContent', there)
+}
 
 /** Keeps a file of the paper, as the next edition of another one where it replaces that. */
 async function keep(
@@ -18,14 +27,7 @@ async function keep(
   replaced: EvidenceTable | null,
 ): Promise<void> {
   const sha256 = createHash('sha256').update(bytes).digest('hex')
-  const there = await sameContent(work.db, paper.engagementId, sha256)
-  if (there)
-    throw invalidField('file', 'paper.problem.sameContent', {
-      name: there.name,
-      edition: there.edition,
-      reference: there.reference,
-      title: there.title,
-    })
+  await assertNew(work, paper, sha256, 'file')
   const subject = {subject: 'WorkingPaper', subjectId: paper.id, unitId: paper.unitId}
   const row = {
     engagementId: paper.engagementId,
@@ -48,6 +50,26 @@ async function keep(
 export async function addEvidence(work: Work, engagementId: string, paperId: string, upload: Upload): Promise<void> {
   const {paper} = await paperToWrite(work, engagementId, paperId, null)
   await keep(work, paper, upload, null)
+}
+
+/**
+ * Makes files that an agency sent evidence of the paper, without copying them.
+ * @throws Refusal invalid at `sent`: none, one that was not sent to this engagement, or one it has already
+ */
+export async function useAsEvidence(work: Work, engagementId: string, paperId: string, ids: string[]): Promise<void> {
+  const {engagement, paper} = await paperToWrite(work, engagementId, paperId, null)
+  if (ids.length === 0) throw invalidField('sent', 'form.choiceRequired')
+  const known = ids.length <= mostSent && ids.every((id) => idPattern.test(id))
+  const files = known ? await sentFiles(work.db, engagement, {ids}) : []
+  if (files.length !== ids.length) throw invalidField('sent', 'form.choiceUnknown')
+  const distinct = new Map(files.map((file) => [file.sha256, file]))
+  for (const file of [...distinct.values()].reverse()) {
+    const {id: fileId, name, sha256, origin} = file
+    await assertNew(work, paper, sha256, 'sent')
+    const row = {engagementId, unitId: paper.unitId, paperId, fileId, name, edition: 1, sha256, origin}
+    await evidence.add(work, {...row, originWords: originOf(file, engagementId, 'th')}, 'evidence-added')
+  }
+  await writeInPaper(work, paper)
 }
 
 /** Replaces a file with a new edition. The old one is kept, together with whatever refers to it. */
@@ -79,6 +101,6 @@ export async function removeEvidence(
   await deleteReferencesTo(work.db, engagementId, row.id)
   if (row.replacesId !== null) await setReplacedBy(work.db, row.replacesId, null)
   await evidence.remove(work, row, 'evidence-removed')
-  await removeFile(work, row.fileId)
+  if (row.origin === null) await removeFile(work, row.fileId)
   await writeInPaper(work, paper)
 }

@@ -1,12 +1,16 @@
+import {fileById, sendFile} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {actionRoute, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
+import {readForm} from '../../platform/http/read-form.ts'
 import {invalidField, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
-import {addEvidence, removeEvidence, replaceEvidence} from './evidence.actions.ts'
-import {evidenceForm} from './paper-form.page.ts'
+import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
+import {sentFiles} from './evidence-sent.store.ts'
+import {mostSent, originOf, sentChosen} from './evidence-sent.ts'
+import {evidenceForm, sentEvidenceForm} from './paper-form.page.ts'
 import {changePaper, paperPath} from './paper-route.ts'
-import {paperOf, writtenFileOf} from './read-paper.ts'
+import {paperFileHeadOf, paperOf, writtenFileOf} from './read-paper.ts'
 import {evidenceOf} from './working-paper.store.ts'
 
 const one = `${paperPath}/evidence/:evidenceId`
@@ -23,6 +27,15 @@ export function evidenceRoutes(router: Routes, parts: Parts): void {
       ),
   })
   formRoute(router, {
+    path: `${paperPath}/evidence/sent`,
+    show: (ctx, given) => showSent(ctx, parts, given),
+    submit: (ctx) =>
+      changePaper(ctx, parts, 'paper.said.attached', (work, id, paperId) =>
+        useAsEvidence(work, id, paperId, readForm(sentChosen, ctx.state.body).sent),
+      ),
+  })
+  router.get(`${one}/file`, (ctx) => download(ctx as Ctx, parts))
+  formRoute(router, {
     path: `${one}/replacement`,
     show: (ctx, given) => showForm(ctx, parts, given),
     submit: (ctx) =>
@@ -34,6 +47,32 @@ export function evidenceRoutes(router: Routes, parts: Parts): void {
     changePaper(ctx, parts, 'paper.said.evidenceRemoved', (work, id, paperId) =>
       removeEvidence(work, id, paperId, String(ctx.params.evidenceId)),
     ),
+  )
+}
+
+/** Whoever reads a paper reads its evidence, a peer from outside too, wherever the file is kept. */
+async function download(ctx: Ctx, parts: Parts): Promise<void> {
+  const paper = await paperOf(ctx, parts, (await paperFileHeadOf(ctx, parts)).engagement.id)
+  const row = (await evidenceOf(parts.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)
+  const file = row && (await fileById(parts.db, row.fileId))
+  if (!file) throw notFound()
+  await sendFile(ctx, parts, file, true)
+}
+
+async function showSent(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, parts, given)
+  const paper = await paperOf(ctx, parts, engagement.id)
+  const options = (await sentFiles(parts.db, engagement, {most: mostSent})).map((file) => ({
+    value: file.id,
+    label: file.name,
+    help: originOf(file, engagement.id, ctx.state.lang),
+  }))
+  show(
+    ctx,
+    parts,
+    'audit/paper/sent',
+    sentEvidenceForm({engagement, paper}, options, given, wordsFor(ctx)),
+    given.status,
   )
 }
 

@@ -5,6 +5,7 @@ import type {Given} from '../../platform/http/form-route.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {EngagementTable, EvidenceTable, ReviewNoteTable} from '../engagement/tables.ts'
 import type {ReviewWay} from '../programme/review-way.ts'
+import {mostSent} from './evidence-sent.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import type {PaperRow, procedureChoices} from './working-paper.store.ts'
 import {longTexts, paperAddress, papersAddress, secondLookChecklist} from './working-paper.ts'
@@ -111,6 +112,25 @@ const placeOf = ({engagement, paper}: Of, t: Translate) => ({
   above: [...crumbsTo(engagement, t), {label: `${paper.reference} ${paper.title}`, href: paperAddress(paper)}],
   back: paperAddress(paper),
 })
+
+export function sentEvidenceForm(of: Of, options: Option[], given: Given, t: Translate) {
+  const place = placeOf(of, t)
+  const words = {
+    title: t('answer.evidence.title'),
+    lead: t(options.length < mostSent ? 'answer.evidence.lead' : 'answer.evidence.leadMost', {count: mostSent}),
+    verb: t('answer.evidence.submit'),
+  }
+  const fields = [{name: 'sent', kind: 'checkboxes', label: 'answer.evidence.choose', options}] as const
+  const nothing = {
+    why: t('answer.evidence.none'),
+    todo: null,
+    action: {label: t('answer.evidence.back'), href: place.back},
+  }
+  return {
+    ...formPage({...place, ...words, action: `${place.back}/evidence/sent`}, fields, given, t),
+    empty: options.length === 0 && given.values === null ? nothing : null,
+  }
+}
 
 export function evidenceForm(of: Of, replaced: EvidenceTable | null, given: Given, t: Translate) {
   const place = placeOf(of, t)

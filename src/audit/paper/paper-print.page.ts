@@ -81,9 +81,9 @@ const sampleBlocks = (sample: Sample): PaperBlock[] => [
 const evidenceTable = (evidence: PaperRead['evidence']): PaperBlock => ({
   kind: 'table',
   head: [figure('ที่'), cell('หลักฐาน'), figure('ฉบับที่'), cell('รหัสตรวจสอบเนื้อหา')],
-  rows: evidence.map(({name, edition, sha256}, at) => [
+  rows: evidence.map(({name, edition, sha256, originWords}, at) => [
     figure(String(at + 1)),
-    cell(name),
+    cell(originWords === null ? name : `${name} (${originWords})`),
     figure(String(edition)),
     cell(shortHash(sha256)),
   ]),

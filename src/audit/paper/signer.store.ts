@@ -3,15 +3,22 @@ import type {Reader} from '../../platform/db/database.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Signer} from '../programme/review-way.ts'
 
+type Role = 'chief-auditor' | 'auditor'
+
 /** The auditors of a unit who can sign on a day: posted there or given the role there, and still in service. */
-export const signersOf = (db: Reader, unitId: string, day: Day): Promise<Signer[]> =>
+export const signersOf = (
+  db: Reader,
+  unitId: string,
+  day: Day,
+  roles: Role[] = ['chief-auditor', 'auditor'],
+): Promise<Signer[]> =>
   db
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
     .leftJoin('official', 'official.id', 'account.officialId')
     .select(['account.id as accountId', 'account.officialId'])
     .distinct()
-    .where('roleGrant.role', 'in', ['chief-auditor', 'auditor'])
+    .where('roleGrant.role', 'in', roles)
     .where((where) => where.or([where('official.unitId', '=', unitId), where('roleGrant.scopeId', '=', unitId)]))
     .where('roleGrant.fromDay', '<=', day)
     .where((where) => where.or([where('roleGrant.toDay', 'is', null), where('roleGrant.toDay', '>=', day)]))

@@ -38,6 +38,7 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
     drawSample: writes ? `${address}/sample` : null,
     evidence: evidenceLines(read, address, t),
     addEvidence: writes ? `${address}/evidence/new` : null,
+    useSent: writes ? `${address}/evidence/sent` : null,
     notes: noteLines(read, {accountId, reviews: reviewer, t}),
     addNote: reviewer && paper.state !== 'reviewed' && isReviewer(asked, accountId) ? `${address}/notes/new` : null,
     references: referenceLines(read, {id: paper.id, writes}, t),
@@ -152,7 +153,8 @@ function evidenceLines({evidence, signatures, writes}: PaperRead, address: strin
   const line = (row: (typeof evidence)[number]) => ({
     id: row.id,
     name: row.name,
-    href: `/files/${row.fileId}`,
+    href: row.origin === null ? `/files/${row.fileId}` : `${address}/evidence/${row.id}/file`,
+    origin: row.originWords,
     edition: t('paper.evidence.edition', {number: row.edition}),
     hash: shortHash(row.sha256),
     sha256: row.sha256,

@@ -8,6 +8,10 @@ import {formatBaht} from '../../platform/thai/money.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
+import {answerBlocks, answeredBy, answerFacts} from '../finding/answer/answer.paper.ts'
+import {answersIn} from '../finding/answer/answer.store.ts'
+import {editionsIssuedIn} from '../finding/edition/edition.store.ts'
+import {amendedBlocks, withdrawnBlocks} from '../finding/edition/edition.words.ts'
 import {findingBlocks} from '../finding/finding.paper.ts'
 import {type FindingRow, findingsOf} from '../finding/finding.store.ts'
 import {moneyParts} from '../finding/finding.ts'
@@ -17,7 +21,7 @@ import {type OrderRow, ordersOf} from './report.store.ts'
 const words = translator('th')
 const longDay = (day: string | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 
-type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition'>
+type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'>
 
 /** The report with all its parts, as it is now. */
 export async function reportDocument(db: Reader, file: EngagementFile, report: Report): Promise<PaperDocument> {
@@ -25,17 +29,25 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
   if (isConsulting(engagement)) return adviceDocument(engagement, report)
   const findings = await findingsOf(db, engagement.id)
   const orders = await ordersOf(db, report.id)
+  const said = await answeredBy(db, await answersIn(db, engagement.id))
+  const editions = await editionsIssuedIn(db, engagement.id)
+  const time = {responseDueOn: engagement.responseDueOn, final: report.state !== 'draft'}
   return {
     opening: `ได้ตรวจสอบเรื่อง “${engagement.title}” แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้`,
     blocks: [
       heading('บทสรุปผู้บริหาร'),
       ...lines(report.summary),
-      {kind: 'facts', rows: factsOf(engagement, report, findings)},
+      {kind: 'facts', rows: [...factsOf(engagement, report, findings), ...answerFacts(findings, said, time.final)]},
       ...(engagement.scope ? [heading('ขอบเขต'), ...lines(engagement.scope)] : []),
       ...objectiveBlocks(file),
       ...(engagement.conclusion ? [heading('สรุปผลโดยรวม'), ...lines(engagement.conclusion)] : []),
-      ...findings.flatMap(findingBlocks),
+      ...findings.flatMap((row) => [
+        ...findingBlocks(row),
+        ...amendedBlocks(editions, row.id),
+        ...answerBlocks(row, said.get(row.id), time),
+      ]),
       ...totalBlocks(findings),
+      ...withdrawnBlocks(editions),
       ...(report.disclosure ? [heading('วิธีสอบทานงานตรวจสอบ'), ...lines(report.disclosure)] : []),
       ...orderBlocks(orders),
     ],

@@ -12,6 +12,7 @@ import {isConsulting} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {comeBack, comeInto} from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
+import {answersReported} from '../finding/answer/answer.actions.ts'
 import {beginRemedies} from '../finding/follow-up/follow-up.actions.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {requireTeam} from '../team/team.ts'
@@ -92,7 +93,8 @@ export async function proposeReport(
   if (ended === null || work.today < ended) throw conflict('report.problem.beforeFieldworkEnded')
   const file = await readEngagementFile(work.db, engagement, work.today)
   const disclosure = disclosureOf(file)
-  const document = await reportDocument(work.db, file, {...report, disclosure})
+  await answersReported(work, engagement)
+  const document = await reportDocument(work.db, file, {...report, disclosure, state: 'proposed'})
   await reports.update(work, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
   await comeInto(work, engagement, 'final-report', work.today, {
     reportSubmittedOn: work.today,

@@ -26,6 +26,7 @@ export type ReportRead = {
   severities: readonly string[]
   blocks: Block[]
   papers: PaperRef[]
+  since: {text: string; href: string}[]
 }
 
 export const crumbsTo = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
@@ -94,6 +95,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       report?.state === 'draft'
         ? read.blocks.map(({message, href}) => ({text: t(message.key, message.values), href}))
         : [],
+    since: read.since.length > 0 ? {tone: 'info', title: t('answer.sinceReport'), text: null, items: read.since} : null,
     write: edits ? `${address}/edit` : null,
     addOrder: edits && report ? `${address}/orders/new` : null,
     propose: proposes ? `${address}/proposal` : null,

@@ -14,6 +14,8 @@ import {agencies, agenciesById, agencyOptions} from '../agencies.ts'
 import {engagementsAddress} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {editionsIssuedIn} from '../finding/edition/edition.store.ts'
+import {editionNote} from '../finding/edition/edition.words.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {memoToGovernor} from '../memorandum.ts'
 import {paperRefs, proposalForm} from '../paper-refs.ts'
@@ -25,6 +27,7 @@ import {crumbsTo, orderForm, reportForm, reportPage} from './report.page.ts'
 import {reportPaper, reportSheet} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {reportAddress, reportOrder, reportText} from './report.ts'
+import {sinceReport} from './report-since.page.ts'
 
 /** Runs a change on the record named by the address. */
 const change = changing(inspectedEngagement, reportAddress)
@@ -85,6 +88,7 @@ async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
     severities: await severitiesOn(db, today),
     blocks: blocksBefore('final-report', file, today),
     papers: await paperRefs(db, 'Engagement', engagement.id),
+    since: await sinceReport(db, engagement, wordsFor(ctx)),
   }
   show(ctx, parts, 'audit/report/show', reportPage(read, readerOf(ctx, parts)))
 }
@@ -97,7 +101,10 @@ async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
   const earlier = sentBack.find(({edition}) => edition === asked)
   const papers = earlier ? await decisionsOf(parts.db, 'Engagement', engagement.id) : []
   const paper = papers.find(({id}) => id === earlier?.decisionId)
-  if (!paper) return showIssued(ctx, parts, reportSheet, engagement.id)
+  if (!paper)
+    return showIssued(ctx, parts, reportSheet, engagement.id, {
+      since: await sinceReport(parts.db, engagement, wordsFor(ctx)),
+    })
   const content = {...paper, document: contentOf(paper)}
   const back = reportAddress(engagement.id)
   const {model} = await memoToGovernor(parts, parts.db, content, {day: paper.proposedOn, back})
@@ -106,7 +113,8 @@ async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
 
 async function showLetter(ctx: Ctx, parts: Parts): Promise<void> {
   const {id} = await inspectedEngagement(ctx, parts)
-  await showIssued(ctx, parts, draftReportLetter, id)
+  const since = (await editionsIssuedIn(parts.db, id)).map((each) => editionNote(each, wordsFor(ctx)))
+  await showIssued(ctx, parts, draftReportLetter, id, {since})
 }
 
 /**

@@ -70,6 +70,8 @@ type Asked = {
   may?: (what: string) => boolean
   /** The record is being changed for a further edition, which is shown unless an earlier one is asked for. */
   drafting?: boolean
+  /** What happened since to what the paper is about. */
+  since?: Note[]
 }
 
 /**
@@ -81,7 +83,7 @@ export async function showIssued(
   parts: Parts,
   form: PaperForm,
   subjectId: string,
-  {may = () => true, drafting = false}: Asked = {},
+  {may = () => true, drafting = false, since = []}: Asked = {},
 ): Promise<void> {
   const editions = await editionsOf(parts.db, form.name, subjectId)
   const asked = Number(queryOf(ctx).edition)
@@ -95,7 +97,7 @@ export async function showIssued(
   const model = modelReadBy(JSON.parse(row.model) as PaperPage, may)
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, parts, form.view, model)
   const t = wordsFor(ctx)
-  const notes = [...(await changedSince(parts, row, t)), ...editionNotes(ctx.path, row, editions, t)]
+  const notes = [...since, ...(await changedSince(parts, row, t)), ...editionNotes(ctx.path, row, editions, t)]
   await sendPaper(ctx, parts, 'issued', model, {notes, main: readSheet(readBy(row.sheet, may))})
 }
 

@@ -6,9 +6,10 @@ import {expiredFiles} from './file.store.ts'
 
 export {fileContent, type NewFile, removeFile, storeFile, wholeFile} from './file.actions.ts'
 export {fileSize, filesFor, filesForMany, type ShownFile} from './file.page.ts'
-export {filesOfRecord, filesOfRecords} from './file.store.ts'
+export {fileById, filesOfRecord, filesOfRecords} from './file.store.ts'
 export {acceptedFiles, type FileKind, tidyName} from './file-kind.ts'
 export {type GrowingFile, growFile, keepFile} from './grow-file.ts'
+export {sendFile} from './send-file.ts'
 
 const atOnce = 50
 

@@ -27,12 +27,14 @@ export const findingCollectors = {
       if (seriousReportedOn !== null && seriousReportedOn <= conduct.day) return seriousReportedOn <= last
       return conduct.day <= last ? null : false
     }),
-  // reports to the governor always include what the agency disagrees with
+  // an objection that came only after the report is nothing that the report left out
   disagreementReported: ({conduct}) => {
     const reported = new Map(conduct.reported.map((row) => [row.id, row]))
-    return sort('finding', conduct.issued, ({stance, engagementId}) => {
+    return sort('finding', conduct.issued, ({stance, engagementId, answeredOn, answerReportedOn}) => {
       const engagement = reported.get(engagementId ?? '')
-      return stance === null || stance === 'agree' || !engagement ? null : true
+      if (stance === null || stance === 'agree' || !engagement) return null
+      if (answerReportedOn !== null) return true
+      return (answeredOn ?? '') < (engagement.reportSubmittedOn ?? '') ? false : null
     })
   },
   // counted from the last follow-up of each open finding, or from its issue when there was none

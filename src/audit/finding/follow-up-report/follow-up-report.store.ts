@@ -31,6 +31,7 @@ export async function findingsReported(db: Reader, of: {engagementId: string} | 
         .as('lastWords'),
     )
     .where('finding.issuedOn', 'is not', null)
+    .where('finding.state', '<>', 'withdrawn')
   if ('engagementId' in of) query = query.where('finding.engagementId', '=', of.engagementId)
   else
     query = query

@@ -4,10 +4,12 @@ import type {Day} from '../../../platform/thai/day.ts'
 import type {Work} from '../../../platform/work.ts'
 import {type Attached, attachAll} from '../../attachments.ts'
 import {engagements} from '../../engagement/engagement.store.ts'
+import {editionsOf} from '../edition/edition.store.ts'
+import {isWaiting} from '../edition/edition.ts'
 import {findings, lockedFindingsOf} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {barsOf} from './bars.ts'
-import {type FindingRow, findingFor, followUps, followUpsOf, hasEvidence} from './follow-up.store.ts'
+import {type FindingRow, findingFor, followUps, hasEvidence} from './follow-up.store.ts'
 import {
   agencyFinding,
   auditorFiles,
@@ -142,7 +144,7 @@ export async function verifyFinding(
   await assertUnbiased(work, finding)
   assertDay(finding, step.onDay, work.today)
   const verified = outcome === 'verified'
-  if (verified && uploads.length === 0 && !(await hasEvidence(work.db, await followUpsOf(work.db, id))))
+  if (verified && uploads.length === 0 && !(await hasEvidence(work.db, id)))
     throw invalidField('files', 'followUp.problem.noEvidence')
   const row = await keepFollowUp(
     work,
@@ -163,12 +165,13 @@ export async function verifyFinding(
 
 type Said = {words: string; version: number}
 
-/** Closes a finding. @throws Refusal conflict: not verified; forbidden: barred */
+/** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred */
 export async function closeFinding(work: Work, id: string, {words, version}: Said): Promise<void> {
   const finding = await findingToFollow(work, id, 'close', version)
   assertFollowedUp(finding)
   assertHeard(finding, work.today)
   if (finding.verifiedOn === null) throw conflict('followUp.problem.notVerified')
+  if ((await editionsOf(work.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
   await assertUnbiased(work, finding)
   const closed: Partial<FindingTable> = {
     state: 'closed',

@@ -6,6 +6,8 @@ import type {Panel, Parts, Slice} from '../../../platform/slice.ts'
 import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import type {Caller} from '../../../platform/work.ts'
 import type {PageReader} from '../../reader.ts'
+import {shownAnswer} from '../answer/answer.page.ts'
+import {answerFiles, isConfirmed, mayReply} from '../answer/answer.ts'
 import {dueWords, standingBadge} from '../board/board.page.ts'
 import {findingAddress} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
@@ -34,7 +36,9 @@ export function followUpPanel({finding, responses, steps, files}: Read, {ability
     href: null,
     note,
   })
-  const response = responses.findLast(({confirmedOn}) => confirmedOn !== null)
+  const confirmed = responses.filter(isConfirmed)
+  const response = confirmed.at(-1)
+  const replies = response && way('follow-up', 'reply', open && mayReply(response, finding.reportSubmittedOn))
   const asked = finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
   return {
     badge: standingBadge(finding, t),
@@ -48,19 +52,13 @@ export function followUpPanel({finding, responses, steps, files}: Read, {ability
       finding.percent === null
         ? null
         : {id: 'done', label: t('auditee.finding.progress'), percent: finding.percent, note: null},
-    response: response
-      ? {
-          stance: t(`auditee.stance.${response.stance}`),
-          reasons: response.reasons,
-          action: response.action,
-          owner: response.owner,
-          actionDueOn: response.actionDueOn,
-          givenByName: response.givenByName,
-          givenOn: response.givenOn,
-          confirmedByName: response.confirmedByName,
-          confirmedOn: response.confirmedOn,
-          returned: null,
-        }
+    response: response ? shownAnswer(response, {finding, files}, t) : null,
+    earlier: confirmed
+      .slice(0, -1)
+      .toReversed()
+      .map((row) => shownAnswer(row, {finding, files}, t)),
+    reply: replies
+      ? {href: `${address}/reply`, label: t(response.reply === null ? 'finding.reply.title' : 'answer.changeReply')}
       : null,
     extensionAsked: asked?.newDueOn
       ? {text: t('followUp.extensionAsked', {day: formatDay(asked.newDueOn, lang, 'long')}), words: asked.words}
@@ -109,11 +107,14 @@ export async function followUpOf(
   const t = translator(lang)
   const steps = await followUpsOf(db, id)
   const ids = steps.map((row) => row.id)
+  const responses = await responsesOf(db, id)
+  const answered = responses.filter(isConfirmed).map((row) => row.id)
   const files = new Map([
+    ...(await filesForMany(parts, answerFiles, answered, t)),
     ...(await filesForMany(parts, agencyFiles, ids, t)),
     ...(await filesForMany(parts, auditorFiles, ids, t)),
   ])
-  const read = {finding, responses: await responsesOf(db, id), steps, files}
+  const read = {finding, responses, steps, files}
   return {view: 'audit/follow-up/_panel', model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
 }
 

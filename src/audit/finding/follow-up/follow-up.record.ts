@@ -1,6 +1,10 @@
 import {canSome} from '../../../platform/access/ability.ts'
 import type {RecordKind} from '../../../platform/slice.ts'
 import {agencyFindingAddress} from '../../auditee/notice.ts'
+import {readableAnswerIds} from '../answer/answer.store.ts'
+import {answerFiles} from '../answer/answer.ts'
+import {inspectedEditionIds} from '../edition/edition.store.ts'
+import {editionAddress, editionSubject} from '../edition/edition.ts'
 import {findings} from '../finding.store.ts'
 import {answeredFindingIds, followUpIds} from './follow-up.store.ts'
 import {agencyFiles, agencyFinding, auditorFiles} from './follow-up.ts'
@@ -15,6 +19,16 @@ export const followUpRecords: Record<string, RecordKind> = {
     readable: (db, ability) => (canSome(ability, 'answer', 'Finding') ? answeredFindingIds(db, ability) : null),
     href: agencyFindingAddress,
     names: findings.names,
+  },
+  [editionSubject]: {
+    label: 'edition.one',
+    readable: (db, ability) => (canSome(ability, 'inspect', 'Finding') ? inspectedEditionIds(db, ability) : null),
+    href: editionAddress,
+  },
+  [answerFiles]: {
+    label: 'answer.files',
+    readable: (db, ability) => (canSome(ability, 'read', 'Finding') ? readableAnswerIds(db, ability) : null),
+    confidential: true,
   },
   [agencyFiles]: {
     label: 'followUp.record.agency',

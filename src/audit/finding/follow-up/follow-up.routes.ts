@@ -157,7 +157,7 @@ async function showWay(ctx: Ctx, parts: Parts, way: Way, given: Given): Promise<
       back,
       version: finding.version,
     },
-    way.fields(finding, reader, await hasEvidence(parts.db, steps)),
+    way.fields(finding, reader, await hasEvidence(parts.db, finding.id)),
     given,
     t,
     {

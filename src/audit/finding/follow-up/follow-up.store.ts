@@ -5,6 +5,7 @@ import {filesOfRecords} from '../../../platform/files/index.ts'
 import {withEvents} from '../../../platform/with-events.ts'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {EngagementTable} from '../../engagement/tables.ts'
+import {answerFiles, isConfirmed} from '../answer/answer.ts'
 import type {FindingResponseTable, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {agencyFiles} from './follow-up.ts'
 
@@ -32,6 +33,7 @@ export type FindingRow = FindingTable & {
   engagementTitle: string | null
   engagementState: EngagementTable['state'] | null
   reportSubmittedOn: string | null
+  /** The last day for an answer to its present edition. */
   responseDueOn: string | null
 }
 
@@ -56,8 +58,8 @@ export async function findingFor(
       'engagement.title as engagementTitle',
       'engagement.state as engagementState',
       'engagement.reportSubmittedOn as reportSubmittedOn',
-      'engagement.responseDueOn as responseDueOn',
     ])
+    .select(({fn}) => fn.coalesce('finding.answerDueOn', 'engagement.responseDueOn').as('responseDueOn'))
     .where('finding.id', '=', id)
     .where(visible(ability, action, 'Finding', 'finding'))
     .executeTakeFirst()
@@ -68,8 +70,9 @@ export async function findingFor(
 export const followUpsOf = (db: Reader, findingId: string): Promise<FollowUpTable[]> =>
   db.selectFrom('followUp').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
 
-/** Whether the agency has sent files with its progress reports since the finding was last reopened. */
-export async function hasEvidence(db: Reader, rows: readonly FollowUpTable[]): Promise<boolean> {
+/** Whether the agency has sent files with its answers or progress reports since the finding was last reopened. */
+export async function hasEvidence(db: Reader, findingId: string): Promise<boolean> {
+  const rows = await followUpsOf(db, findingId)
   const since = rows.findLastIndex(({kind}) => kind === 'reopened')
   const told = rows.slice(since + 1).filter(({kind}) => kind === 'progress')
   const files = await filesOfRecords(
@@ -77,7 +80,9 @@ export async function hasEvidence(db: Reader, rows: readonly FollowUpTable[]): P
     agencyFiles,
     told.map(({id}) => id),
   )
-  return files.length > 0
+  if (files.length > 0 || since >= 0) return files.length > 0
+  const given = (await responsesOf(db, findingId)).filter(isConfirmed).map(({id}) => id)
+  return (await filesOfRecords(db, answerFiles, given)).length > 0
 }
 
 /** The agency's responses, the oldest first. */

@@ -14,7 +14,7 @@ const findings = (db: Reader) =>
   db
     .selectFrom('finding')
     .select(['id', 'unitId', 'number', 'title', 'issuedOn', 'dueOn', 'respondedOn', 'lastFollowedUpOn', 'closedOn'])
-    .select('closureVerified')
+    .select(['closureVerified', 'reissuedOn'])
     .select(parts.map((part) => isWritten(part).as(part)))
     .orderBy('id')
 
@@ -22,6 +22,8 @@ const isWritten = (part: (typeof parts)[number]) =>
   sql<number>`case when coalesce(${sql.ref(`finding.${part}`)}, '') = '' then 0 else 1 end`
 
 export type FindingFacts = Awaited<ReturnType<ReturnType<typeof findings>['execute']>>[number]
+
+type Followed = Pick<FindingFacts, 'dueOn' | 'lastFollowedUpOn' | 'closedOn' | 'closureVerified'>
 
 /** Only issued findings: drafts belong to the audit unit alone, and withdrawn ones oblige nobody. */
 export async function findingFacts(db: Reader, which: Which): Promise<FindingFacts[]> {
@@ -66,9 +68,9 @@ export const standingOf = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}:
 })
 
 /**
- * The state of a finding on a past day, from its history. `dueOn` is undefined if a later extension has overwritten it.
+ * The state of a finding on a past day, from its history. `dueOn` is undefined if a later extension or amendment has overwritten it.
  */
-export function standingThen(now: FindingFacts, told: readonly Told[], day: Day): Standing {
+export function standingThen(now: Followed, told: readonly Told[], day: Day): Standing {
   const then = told.filter(({onDay}) => onDay <= day)
   const looked = then.findLast(({kind}) => kind === 'followed-up' || kind === 'verified' || kind === 'not-verified')
   const turns = told.filter(({kind}) => kind === 'closed' || kind === 'reopened')
@@ -86,8 +88,10 @@ export function standingThen(now: FindingFacts, told: readonly Told[], day: Day)
 const isVerified = (then: readonly Told[]): boolean =>
   then.findLast(({kind}) => kind === 'verified' || kind === 'not-verified')?.kind === 'verified'
 
-function dueThen({dueOn}: FindingFacts, told: readonly Told[], day: Day): Day | null | undefined {
-  const granted = told.filter(({kind}) => kind === 'extension-granted')
+function dueThen({dueOn}: Followed, told: readonly Told[], day: Day): Day | null | undefined {
+  const granted = told.filter(
+    ({kind, newDueOn}) => kind === 'extension-granted' || (kind === 'amended' && newDueOn !== null),
+  )
   const last = granted.findLast(({onDay}) => onDay <= day)
   if (last) return last.newDueOn
   return granted.length > 0 ? undefined : dueOn

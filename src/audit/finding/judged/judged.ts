@@ -45,7 +45,7 @@ export const judgedFinding: JudgedSubject = {
       label: `ข้อตรวจพบที่ ${row.number} ${row.title}`,
       facts: {
         ...partsOf(row),
-        issuedOn: row.issuedOn,
+        issuedOn: issuedOn(row, on),
         respondedOn: row.respondedOn,
         ...(on === null ? standingOf(row) : standingThen(row, told?.get(row.id) ?? [], on)),
       },
@@ -53,6 +53,10 @@ export const judgedFinding: JudgedSubject = {
   },
   mend: findingAddress,
 }
+
+/** An agency that had not answered yet has its time anew from the day of an amendment. */
+const issuedOn = (row: FindingFacts, on: string | null) =>
+  row.reissuedOn !== null && (on === null || row.reissuedOn <= on) ? row.reissuedOn : row.issuedOn
 
 const partsOf = (row: FindingFacts) => ({
   hasCriteria: row.criteria === 1,

@@ -9,6 +9,8 @@ import type {Parts, Routes} from '../../../platform/slice.ts'
 import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import {readerOf} from '../../reader.ts'
 import {unitsInspected} from '../board/board.store.ts'
+import {editionsIssuedIn} from '../edition/edition.store.ts'
+import {editionNote} from '../edition/edition.words.ts'
 import {findingStepPage} from '../finding.page.ts'
 import {findingOf} from '../finding.routes.ts'
 import {urgentFindings} from '../finding.store.ts'
@@ -56,8 +58,9 @@ async function showUrgent(ctx: Ctx, parts: Parts): Promise<void> {
 }
 
 async function showLetter(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id} = await findingOf(ctx, parts)
-  await showIssued(ctx, parts, urgentLetter, id)
+  const {id, engagementId} = await findingOf(ctx, parts)
+  const editions = (await editionsIssuedIn(parts.db, engagementId ?? '')).filter(({findingId}) => findingId === id)
+  await showIssued(ctx, parts, urgentLetter, id, {since: editions.map((each) => editionNote(each, wordsFor(ctx)))})
 }
 
 const fields = [

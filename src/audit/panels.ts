@@ -1,0 +1,9 @@
+import type {Slice} from '../platform/slice.ts'
+import {followUpPanels} from './finding/follow-up/follow-up.page.ts'
+import {lateAnswerPanels} from './report/report-since.page.ts'
+
+/** What the slice shows beside a record. */
+export const panels: NonNullable<Slice['panels']> = async (...asked) => [
+  ...(await followUpPanels(...asked)),
+  ...(await lateAnswerPanels(...asked)),
+]

@@ -1,0 +1,68 @@
+import type {ExecutionContext} from 'ava'
+import {newId} from '../../src/platform/ids.ts'
+import type {Staff} from './audit-office.ts'
+import {problemsOf, read, send} from './audit-plans.ts'
+import {finding, past} from './findings.ts'
+import {answer, auditedAgency} from './follow-up.ts'
+
+export const disagreement = answer({
+  stance: 'disagree',
+  reasons: 'ใบสำคัญมีครบ\nเก็บไว้ที่อำเภอ',
+  ...{action: '', owner: '', actionDueOn: ''},
+})
+
+export const sentFile = (name: string) => ({field: 'files', name, bytes: Buffer.from(`เนื้อหาของ ${name}`)})
+
+/** An engagement whose report can go up as soon as its findings allow. The agency has until 10 February to answer. */
+export async function hearing(t: ExecutionContext) {
+  const office = await auditedAgency(t, {fieldworkEndedOn: '2026-12-30', conclusion: 'ควรปรับปรุง'})
+  const {parts, engagementId, address, agency, auditor, chief, head, rowOf} = office
+  const objective = {engagementId, position: 1, objective: 'เบิกจ่ายถูกต้อง', conclusion: 'ส่วนใหญ่ถูกต้อง', version: 1}
+  await past(parts, (db) =>
+    db
+      .insertInto('engagementObjective')
+      .values({id: newId(), ...objective})
+      .execute(),
+  )
+  const report = `${address}/report`
+  await send(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  const version = async (id: string) => String((await rowOf(id)).version)
+  return {
+    ...office,
+    report,
+    version,
+    /** Issues findings with these titles together. @returns their ids */
+    async several(...titles: string[]) {
+      const ids = []
+      for (const title of titles.slice(0, -1)) ids.push((await office.add({title})).split('/').at(-1) ?? '')
+      return [...ids, await office.issued({title: titles.at(-1) ?? ''})]
+    },
+    /** The head answers and confirms at once. */
+    async answers(id: string, given = answer(), ...files: string[]) {
+      const fields = {...given, confirm: 'yes'}
+      const sent = await head.client.upload(`/audits/findings/${id}/response`, fields, files.map(sentFile))
+      t.is(sent.status, 303, problemsOf(sent.text))
+    },
+    async replies(id: string, reply = 'ตรวจที่อำเภอแล้วไม่พบใบสำคัญ') {
+      const {action, form, hidden} = await read(auditor, `/audit/findings/${id}/reply`)
+      await send(t, auditor, action, {reply, answer: hidden[0].value, version: String(form.version)})
+    },
+    /** @returns the address of the proposed edition */
+    amends: async (id: string, more: Record<string, string> = {}, who: Staff = auditor) =>
+      send(t, who, `/audit/findings/${id}/editions/amendment`, {
+        ...finding(agency, {title: (await rowOf(id)).title, conditionFound: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'}),
+        ...{reason: 'พบใบสำคัญเพิ่ม 3 รายการ', answerDays: '15', version: await version(id), ...more},
+      }),
+    withdraws: async (id: string, who: Staff = auditor) =>
+      send(t, who, `/audit/findings/${id}/editions/withdrawal`, {reason: 'ได้รับยกเว้นแล้ว', version: await version(id)}),
+    issues: (edition: string, who: Staff = chief) =>
+      send(t, who, `${edition}/issue`, {letter: 'มห 0017.6/9', version: '1'}),
+    sendsUp: () => send(t, chief, `${report}/proposal`, {route: 'governor', note: ''}),
+    /** What holds the report up. */
+    blocks: async () => (await read(chief, report)).blocks.map(({text}: {text: string}) => text).join(' | '),
+  }
+}
+
+/** The words of a page, without its tags. */
+export const wordsOf = async ({client}: Pick<Staff, 'client'>, path: string): Promise<string> =>
+  (await client.get(path)).text.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
