@@ -9,7 +9,9 @@ document.addEventListener('change', ({target}) => {
   unsaved = true
   const mine = sending.then(async () => {
     const body = new URLSearchParams(new FormData(form))
-    const answer = await fetch(`${form.action}/draft`, {method: 'POST', body, keepalive: true}).catch(() => null)
+    const answer = await fetch(`${form.getAttribute('action')}/draft`, {method: 'POST', body, keepalive: true}).catch(
+      () => null,
+    )
     if (sending === mine) unsaved = answer?.status !== 204
   })
   sending = mine
@@ -20,7 +22,7 @@ document.addEventListener(
   'submit',
   (event) => {
     const waiting = document.querySelector('form:has([data-unsent]:not([hidden]))')
-    if (waiting && event.target.action.endsWith('/application')) {
+    if (waiting && event.target.getAttribute('action')?.endsWith('/application')) {
       event.preventDefault()
       event.stopPropagation()
       setTimeout(() => waiting.requestSubmit())

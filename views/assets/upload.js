@@ -57,7 +57,8 @@ function arrived(form, request) {
 function send(form) {
   const parts = partsOf(form)
   const request = new XMLHttpRequest()
-  request.open('POST', form.action)
+  // a field that is named 'action' hides the property
+  request.open('POST', form.getAttribute('action'))
   request.setRequestHeader('Accept', 'text/html')
   request.upload.addEventListener('progress', (event) => advance(parts, event))
   request.addEventListener('load', () => arrived(form, request))
