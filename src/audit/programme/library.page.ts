@@ -10,8 +10,9 @@ import {engagementsAddress} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {PageReader} from '../reader.ts'
 import {addressWith, cursorOf} from '../universe/auditable.ts'
+import type {Period} from './due-days.ts'
 import {programmeAddress, sameProcedure, type Words} from './procedure.ts'
-import {programmeCrumbs} from './procedure-form.page.ts'
+import {periodSaid, programmeCrumbs} from './procedure-form.page.ts'
 import {pageSize} from './procedure-template.store.ts'
 import {filterFields, type LibraryFilter, libraryAddress, templateAddress} from './procedure-template.ts'
 
@@ -139,7 +140,7 @@ function turn({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
 /** How many procedures one page offers. Search or filter by subject to find the others. */
 export const mostOffered = 100
 
-type Taking = Found & {engagement: EngagementRow; held: readonly Words[]}
+type Taking = Found & {engagement: EngagementRow; period: Period | null; held: readonly Words[]}
 
 export function takingPage(found: Taking, given: Given, t: Translate) {
   const {engagement, rows, held, total} = found
@@ -160,7 +161,7 @@ export function takingPage(found: Taking, given: Given, t: Translate) {
   return {
     title,
     crumbs: [...programmeCrumbs(engagement, t), {label: title, href: null}],
-    lead: t('programme.form.library.lead', {title: engagement.title}),
+    lead: `${t('programme.form.library.lead', {title: engagement.title})} ${periodSaid(found.period, t)}`,
     verb: t('programme.form.library.submit'),
     ...tools(action, found, false, t),
     action,

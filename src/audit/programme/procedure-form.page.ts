@@ -6,6 +6,7 @@ import type {Translate} from '../../platform/messages/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {AuditProcedureTable, ProcedureTemplateTable} from '../engagement/tables.ts'
+import type {Period} from './due-days.ts'
 import {procedureAddress, programmeAddress, type Words} from './procedure.ts'
 import {libraryAddress, templateAddress} from './procedure-template.ts'
 import {above} from './programme-reading.ts'
@@ -48,6 +49,12 @@ export const programmeCrumbs = (engagement: EngagementRow, t: Translate): Crumb[
   ...above(engagement, t),
   {label: t('programme.title'), href: programmeAddress(engagement.id)},
 ]
+
+/** Says beforehand which days procedures from elsewhere will get. */
+export const periodSaid = (period: Period | null, t: Translate): string =>
+  period
+    ? t(`programme.period.${period.basis}`, {from: period.days[0] ?? '', to: period.days.at(-1) ?? ''})
+    : t('programme.period.over')
 
 type Of = {engagement: EngagementRow; row: AuditProcedureTable | null; team: Option[]}
 

@@ -6,6 +6,8 @@ import {hasReached} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable} from '../engagement/tables.ts'
 import {isMember} from '../team/team.store.ts'
+import {dueDays} from './due-days.ts'
+import {periodLeft} from './period.store.ts'
 import {earlierProgramme, papersOfProcedure, placeProcedure, procedures, tellOfProgramme} from './procedure.store.ts'
 import {draftersOf, type ProcedureInput, sameProcedure, type Words, wordsOf} from './procedure.ts'
 import {approveWhereFree} from './programme-review.actions.ts'
@@ -108,25 +110,41 @@ export async function leaveUndone(
   await procedures.change(work, row, {notDoneReason: reason}, verb, {unitId, ...(reason === null ? {} : {reason})})
 }
 
-/** Adds those of `some` that the programme does not have yet. @throws Refusal conflict: it has them all */
+/** A procedure from elsewhere, with the day it had there. */
+export type Brought = Words & Partial<Pick<AuditProcedureTable, 'dueOn'>>
+
+/** Adds those of `some` that the programme does not have yet, with days that fit this engagement. @returns how many */
+export async function appendProcedures(
+  work: Work,
+  engagement: EngagementTable,
+  some: readonly Brought[],
+  officialId: string | null = null,
+): Promise<number> {
+  await assertOnTeam(work, engagement, {officialId}, null)
+  const held = await proceduresInFile(work.db, engagement.id)
+  const missing = some.filter((each) => !held.some((there) => sameProcedure(there, each)))
+  if (missing.length === 0) return 0
+  const period = await periodLeft(work.db, engagement, work.today)
+  const before = missing.map(({dueOn}) => dueOn ?? null)
+  const days = period ? dueDays(before, period) : []
+  const next = (held.at(-1)?.position ?? 0) + 1
+  const own = {engagementId: engagement.id, draftedBy: work.actor.accountId, officialId}
+  const rows = missing.map((each, at) => ({...wordsOf(each), ...own, position: next + at, dueOn: days[at] ?? null}))
+  await procedures.addAll(work, rows, 'procedure-added', {unitId: engagement.unitId})
+  return missing.length
+}
+
+/** The same, and says where they come from. @throws Refusal conflict: the programme has them all */
 export async function appendMissing(
   work: Work,
   engagement: EngagementTable,
-  some: readonly Words[],
+  some: readonly Brought[],
   verb: string,
   from: Record<string, string | number>,
 ): Promise<void> {
-  const held = await proceduresInFile(work.db, engagement.id)
-  const missing = some.filter((each) => !held.some((there) => sameProcedure(there, each)))
-  if (missing.length === 0) throw conflict('programme.problem.allThere')
-  const next = (held.at(-1)?.position ?? 0) + 1
-  const {id: engagementId} = engagement
-  const draftedBy = work.actor.accountId
-  await procedures.insertAll(
-    work,
-    missing.map((each, at) => ({...wordsOf(each), engagementId, draftedBy, position: next + at})),
-  )
-  tellOfProgramme(work, engagement, verb, {after: {...from, count: missing.length}})
+  const count = await appendProcedures(work, engagement, some)
+  if (count === 0) throw conflict('programme.problem.allThere')
+  tellOfProgramme(work, engagement, verb, {after: {...from, count}})
 }
 
 /**

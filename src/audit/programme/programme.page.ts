@@ -9,8 +9,10 @@ import {blocksBefore} from '../engagement/gates.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 import {papersAddress, whyNotWritten} from '../paper/working-paper.ts'
+import type {Period} from './due-days.ts'
 import type {Earlier} from './procedure.store.ts'
 import {type Progress, procedureAddress, programmeAddress, progressOf, sameProcedure} from './procedure.ts'
+import {periodSaid} from './procedure-form.page.ts'
 import {libraryAddress} from './procedure-template.ts'
 import {programmeContent} from './programme.ts'
 import {above, type FileRead, mayWork, type WorkReader} from './programme-reading.ts'
@@ -39,7 +41,10 @@ export const stateBadgeOf = (state: ProgrammeState, t: Translate) => ({
   tone: stateTones[state],
 })
 
-type Read = FileRead & {asked: ReviewAsked; earlier: (Earlier & {procedures: AuditProcedureTable[]}) | null}
+type Read = FileRead & {
+  asked: ReviewAsked
+  earlier: (Earlier & {procedures: AuditProcedureTable[]; period: Period | null}) | null
+}
 
 export function programmePage({engagement, file, asked, earlier}: Read, reader: WorkReader) {
   const {ability, actor, t} = reader
@@ -68,7 +73,10 @@ export function programmePage({engagement, file, asked, earlier}: Read, reader: 
     library: edits ? `${base}/library` : null,
     copy:
       edits && earlier && missing && missing.length > 0
-        ? button('copy', `${base}/copy`, {title: earlier.title, year: earlier.fiscalYear, count: missing.length})
+        ? {
+            ...button('copy', `${base}/copy`, {title: earlier.title, year: earlier.fiscalYear, count: missing.length}),
+            follows: [periodSaid(earlier.period, t)],
+          }
         : null,
     submit: edits && (state === 'draft' || state === 'changed') ? button('submit', `${base}/submission`) : null,
     review: reviews ? `${base}/review` : null,

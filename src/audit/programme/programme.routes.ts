@@ -12,6 +12,7 @@ import {proceduresInFile} from '../engagement/engagement-file.store.ts'
 import {planSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
 import {teamOf} from '../engagement/read-engagement.ts'
 import {mostOffered, takingPage} from './library.page.ts'
+import {periodLeft} from './period.store.ts'
 import {
   addProcedure,
   changeProcedure,
@@ -120,7 +121,13 @@ async function showProgramme(ctx: Ctx, parts: Parts): Promise<void> {
     {
       ...read,
       asked: await programmeReviewAsked(db, read.file, clock.today()),
-      earlier: earlier ? {...earlier, procedures: await proceduresInFile(db, earlier.id)} : null,
+      earlier: earlier
+        ? {
+            ...earlier,
+            procedures: await proceduresInFile(db, earlier.id),
+            period: await periodLeft(db, read.engagement, clock.today()),
+          }
+        : null,
     },
     workReaderOf(ctx, parts),
   )
@@ -176,7 +183,8 @@ async function showTaking(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     subjects: await templateSubjects(parts.db, ability, false),
     total: await countTemplates(parts.db, ability, filter),
   }
-  const page = takingPage({...found, engagement, held: file.procedures}, given, wordsFor(ctx))
+  const period = await periodLeft(parts.db, engagement, parts.clock.today())
+  const page = takingPage({...found, engagement, period, held: file.procedures}, given, wordsFor(ctx))
   show(ctx, parts, 'audit/programme/library', page, given.status)
 }
 
