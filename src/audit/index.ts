@@ -105,7 +105,13 @@ export const audit: Slice = {
       label: 'engagement.nav',
       href: engagementsAddress,
       icon: 'briefcase',
-      under: ['/audit/schedule', '/audit/findings', '/audit/procedures', '/audit/annual-reports'],
+      under: [
+        '/audit/schedule',
+        '/audit/findings',
+        '/audit/procedures',
+        '/audit/matrix-library',
+        '/audit/annual-reports',
+      ],
       shows: (ability) => canSome(ability, 'read', 'Engagement'),
     },
     {

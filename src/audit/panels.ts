@@ -1,9 +1,11 @@
 import type {Slice} from '../platform/slice.ts'
 import {followUpPanels} from './finding/follow-up/follow-up.page.ts'
+import {matrixPanels} from './matrix/matrix-panels.page.ts'
 import {lateAnswerPanels} from './report/report-since.page.ts'
 
 /** What the slice shows beside a record. */
 export const panels: NonNullable<Slice['panels']> = async (...asked) => [
   ...(await followUpPanels(...asked)),
+  ...(await matrixPanels(...asked)),
   ...(await lateAnswerPanels(...asked)),
 ]

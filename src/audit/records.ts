@@ -1,4 +1,5 @@
 // Whoever may read the record of an auditor or audit unit may read its history.
+
 import {canSome} from '../platform/access/ability.ts'
 import type {RecordKind} from '../platform/slice.ts'
 import {annualReports} from './annual-report/annual-report.store.ts'
@@ -10,6 +11,7 @@ import {findings} from './finding/finding.store.ts'
 import {followUpRecords} from './finding/follow-up/follow-up.record.ts'
 import {ledgers} from './ledger/ledger.store.ts'
 import {longTermPlans} from './long-term-plan/long-term-audit-plan.store.ts'
+import {templates} from './matrix/library/library.store.ts'
 import {papers} from './paper/working-paper.store.ts'
 import {plans} from './plan/annual-audit-plan.store.ts'
 import {library} from './programme/procedure-template.store.ts'
@@ -45,4 +47,5 @@ export const records: Record<string, RecordKind> = {
     names: auditUnitNames,
   },
   ...library.record,
+  ...templates.record,
 }

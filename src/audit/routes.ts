@@ -18,6 +18,9 @@ import {urgentRoutes} from './finding/urgent/urgent.routes.ts'
 import {ledgerRoutes} from './ledger/ledger.routes.ts'
 import {longTermPlanRoutes} from './long-term-plan/long-term-audit-plan.routes.ts'
 import {longTermItemRoutes} from './long-term-plan/long-term-item.routes.ts'
+import {matrixLibraryRoutes} from './matrix/library/library.routes.ts'
+import {matrixRoutes} from './matrix/matrix.routes.ts'
+import {matrixFillingRoutes} from './matrix/matrix-filling.routes.ts'
 import {meetingRoutes} from './meeting/audit-meeting.routes.ts'
 import {overviewRoutes} from './overview.routes.ts'
 import {workingPaperRoutes} from './paper/working-paper.routes.ts'
@@ -59,6 +62,9 @@ export const routes: DefinePages = (router, parts) => {
   stepRoutes(router, parts)
   libraryRoutes(router, parts)
   programmeRoutes(router, parts)
+  matrixLibraryRoutes(router, parts)
+  matrixRoutes(router, parts)
+  matrixFillingRoutes(router, parts)
   meetingRoutes(router, parts)
   hoursRoutes(router, parts)
   workingPaperRoutes(router, parts)

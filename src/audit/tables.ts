@@ -160,5 +160,6 @@ export type UniverseImportTable = Recorded & {
 
 export type * from './engagement/tables.ts'
 export type * from './finding/tables.ts'
+export type * from './matrix/tables.ts'
 export type * from './paper-columns.ts'
 export type * from './plan/tables.ts'

@@ -25,6 +25,7 @@ const kinds = [
   '/audit/charter/:id/print',
   '/audit/engagements/:id/distribution/print',
   '/audit/engagements/:id/follow-up/print',
+  '/audit/engagements/:id/matrix/print',
   '/audit/engagements/:id/meetings/:meeting/print',
   '/audit/engagements/:id/notice/print',
   '/audit/engagements/:id/papers/:paperId/print',

@@ -57,6 +57,10 @@ function auditorsConducting(db: Reader, unitId: string, day: Day) {
 
 const written = (column: string) => sql<number>`case when coalesce(${sql.ref(column)}, '') = '' then 0 else 1 end`
 
+/** In a matrix, or in words. */
+const risksStated = sql<number>`case when exists (select 1 from matrix_row where matrix_row.engagement_id = engagement.id)
+  then 1 else ${written('engagement.risks')} end`
+
 /** Counts and first days of what belongs to an engagement, each read from an index. */
 const around = (select: ExpressionBuilder<Database, 'engagement'>) => {
   const objectives = () =>
@@ -115,7 +119,7 @@ async function engagementsSince(db: Reader, unitId: string, since: Day) {
     .selectFrom('engagement')
     .select(['id', 'title', 'kind', 'fiscalYear', 'planItemId', 'cancelledOn', 'notifiedOn', 'programmeApprovedOn'])
     .select(['startedOn', 'fieldworkEndedOn', 'reportSubmittedOn', 'reportDecidedOn', 'closedOn', 'atReport'])
-    .select([written('engagement.criteria').as('criteria'), written('engagement.risks').as('risks')])
+    .select([written('engagement.criteria').as('criteria'), risksStated.as('risks')])
     .select((select) => [...around(select)])
     .where('unitId', '=', unitId)
     // a report may be up to a year late

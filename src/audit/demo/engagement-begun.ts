@@ -1,4 +1,5 @@
 // Takes an example engagement from its opening to the approved programme.
+
 import {agencies} from '../agencies.ts'
 import type {AuditKind} from '../audit-kind.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
@@ -11,6 +12,7 @@ import {fingerprint} from '../programme/programme-review.ts'
 import {assignMember} from '../team/team.actions.ts'
 import {approvedItemsOf} from './approved-items.ts'
 import {kindOf, standing, type Telling} from './engagement-deeds.ts'
+import {matrixPlanned} from './engagement-matrix.ts'
 import {placed} from './engagement-slots.ts'
 
 export function begin(told: Telling): void {
@@ -91,6 +93,7 @@ function programme(told: Telling): void {
           version: 0,
         }),
       )
+    await matrixPlanned(work, told)
     await submitProgramme(work, ids.engagement)
   })
   if (told.reaches('programme-approved'))

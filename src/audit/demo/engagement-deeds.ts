@@ -24,7 +24,15 @@ export type Telling = {
   letter: string
   officials: {chief: string; auditor: string; second: string}
   desk: Desk
-  ids: {engagement: string; agency: string; procedures: string[]; papers: string[]; findings: string[]; report: string}
+  ids: {
+    engagement: string
+    agency: string
+    procedures: string[]
+    risks: string[]
+    papers: string[]
+    findings: string[]
+    report: string
+  }
   /** The date this many days after the first day of fieldwork, but not after today. */
   at: (days: number) => Day
   /** The same, but possibly in the future. */
@@ -55,7 +63,7 @@ export function telling(
     ...known,
     story,
     kit: kits[story.kit],
-    ids: {engagement: '', agency: '', procedures: [], papers: [], findings: [], report: ''},
+    ids: {engagement: '', agency: '', procedures: [], risks: [], papers: [], findings: [], report: ''},
     at,
     later: (days) => addDays(first, days),
     put: (days, account, act) => deeds.push({on: at(days), does: () => actingOn(parts, at(days))(account, act)}),

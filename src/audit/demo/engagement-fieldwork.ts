@@ -8,6 +8,7 @@ import {requestsOf} from '../request/document-request.store.ts'
 import {recordHours} from '../schedule/work-hours.actions.ts'
 import {standing, type Telling} from './engagement-deeds.ts'
 import {drafted} from './engagement-drafts.ts'
+import {matrixTested} from './engagement-matrix.ts'
 import {type PaperTold, paper} from './engagement-paper.ts'
 import type {DemoRequest} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
@@ -34,6 +35,7 @@ export function inTheField(told: Telling): void {
     paper(told, {at, procedure, until: done ? 'reviewed' : underWay[at]})
   hours(told)
   drafted(told)
+  matrixTested(told)
   if (!done) return
   put(30, 'chief-auditor', async (work) => {
     const {version} = await standing(work, told)

@@ -1,9 +1,12 @@
-// The work programme and the engagement plan as A4 papers, always in Thai.
-import {cell, figure, heading, officeNames, type PaperBlock} from '../../platform/decision/index.ts'
+// The work programme, the engagement plan and its matrix as A4 papers, always in Thai.
+
+import {cell, figure, heading, officeNames, type PaperBlock, shownBlocks} from '../../platform/decision/index.ts'
 import {translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import {matrixBlocks} from '../matrix/matrix.paper.ts'
+import {matrixAddress} from '../matrix/matrix.ts'
 import {programmeAddress} from '../programme/procedure.ts'
 import {programmeApproval} from '../programme/programme.ts'
 import type {FileRead} from '../programme/programme-reading.ts'
@@ -28,6 +31,8 @@ export type Sheet = {
   back: string
   blocks: PaperBlock[]
   signers: Signer[]
+  /** Follows the signatures, on pages that lie on their side. */
+  annex: {title: string; blocks: ReturnType<typeof shownBlocks>} | null
 }
 
 /** แนวการตรวจสอบ */
@@ -40,6 +45,7 @@ export async function programmeSheet(parts: Parts, {engagement, file}: FileRead)
     back: programmeAddress(engagement.id),
     blocks: [factsOf(engagement.agencyName, file), ...programmeBlocks(file)],
     signers: signersOf(file),
+    annex: annexOf('แนวการตรวจสอบ', file),
   }
 }
 
@@ -61,13 +67,39 @@ export async function planSheet(parts: Parts, {engagement, file}: FileRead): Pro
       heading('เกณฑ์ที่ใช้ในการตรวจสอบ'),
       text(engagement.criteria),
       heading('ความเสี่ยงและการควบคุมที่สำคัญ'),
-      text(engagement.risks),
+      ...risksBlocks(file),
       heading('ผู้ตรวจสอบและระยะเวลา'),
       ...teamBlocks(file),
       heading('แนวการตรวจสอบ'),
       ...programmeBlocks(file),
     ],
     signers: signersOf(file),
+    annex: annexOf('แผนการปฏิบัติงานตรวจสอบ', file),
+  }
+}
+
+const matrixName = 'ตารางความเสี่ยงและการควบคุม'
+
+function risksBlocks({engagement: {risks}, matrix}: EngagementFile): PaperBlock[] {
+  if (matrix.length === 0) return [text(risks)]
+  return [...(risks === null ? [] : [text(risks)]), text(`รายละเอียดตาม${matrixName}แนบท้าย จำนวน ${matrix.length} ข้อ`)]
+}
+
+/** What the signatures cover of the matrix, so without its results. */
+const annexOf = (paper: string, file: EngagementFile): Sheet['annex'] =>
+  file.matrix.length === 0
+    ? null
+    : {title: `${matrixName} แนบท้าย${paper}`, blocks: shownBlocks(matrixBlocks(file, null))}
+
+/** The matrix with its results. `withFindings`: the reader may see them. */
+export async function matrixSheet(parts: Parts, {engagement, file}: FileRead, withFindings: boolean) {
+  return {
+    title: matrixName,
+    crumbs: [],
+    office: await officeOf(parts, engagement.unitId),
+    under: `${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}`,
+    back: matrixAddress(engagement.id),
+    blocks: shownBlocks(matrixBlocks(file, {findings: withFindings ? file.findings : []})),
   }
 }
 

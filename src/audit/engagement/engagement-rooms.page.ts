@@ -1,9 +1,11 @@
 // The rooms of an engagement: each part of the work in one line, with its state and a link to it.
+
 import {can} from '../../platform/access/ability.ts'
+import {gapsOf, standingOf} from '../matrix/matrix.ts'
 import {programmeApproval} from '../programme/programme.ts'
 import type {PageReader} from '../reader.ts'
 import {inspects} from '../team/inspected.ts'
-import {engagementAddress, isConsulting} from './engagement.ts'
+import {engagementAddress, hasReached, isConsulting} from './engagement.ts'
 import {isIncomplete, isOpen} from './gates.ts'
 import {type EngagementFile, teamOf} from './read-engagement.ts'
 
@@ -22,7 +24,7 @@ export function roomsOf(file: EngagementFile, reader: PageReader): Room[] {
     tone,
   })
   const team = teamRoom(file, reader, line)
-  const programme = isConsulting(engagement) ? [] : [programmeRoom(file, reader, line)]
+  const programme = isConsulting(engagement) ? [] : [matrixRoom(file, reader, line), programmeRoom(file, reader, line)]
   const papers = papersRoom(file, reader, line)
   const ledgers = can(ability, 'read', 'Ledger', {...engagement, engagementId: engagement.id})
     ? [line('ledgers', t('engagement.room.ledgersNote'))]
@@ -46,6 +48,15 @@ function teamRoom({small, impairments}: EngagementFile, {today, t}: PageReader, 
   if (barred > 0) return line('team', t('engagement.room.teamImpaired', {count: barred}), 'attention')
   if (team.length === 0) return line('team', t('engagement.room.teamNone'), 'attention')
   return line('team', team.map(({whoName}) => whoName ?? '').join(', '), 'good')
+}
+
+function matrixRoom({engagement, matrix}: EngagementFile, {t}: PageReader, line: Line): Room {
+  const count = matrix.length
+  if (count === 0) return line('matrix', t('matrix.room.none'))
+  if (!hasReached(engagement, 'fieldwork')) return line('matrix', t('matrix.room.planned', {count}))
+  const open = matrix.filter((row) => standingOf(row) === 'open').length
+  const gaps = gapsOf(matrix).length - open
+  return line('matrix', t('matrix.room.tested', {count, gaps, open}), open === 0 ? 'good' : 'neutral')
 }
 
 const programmeRoom = (file: EngagementFile, {t}: PageReader, line: Line): Room =>

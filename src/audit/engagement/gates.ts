@@ -4,7 +4,7 @@ import type {Day} from '../../platform/thai/day.ts'
 import {awaitsReply} from '../finding/answer/answer.ts'
 import {missingParts} from '../finding/finding.ts'
 import {awaitsAnswer} from '../finding/follow-up/follow-up.ts'
-import {isProgrammeApproved} from '../programme/programme.ts'
+import {isMatrixApproved, isProgrammeApproved} from '../programme/programme.ts'
 import {type Block, engagementAddress, isConsulting} from './engagement.ts'
 import {type EngagementFile, teamOf} from './read-engagement.ts'
 import type {EngagementState} from './tables.ts'
@@ -57,6 +57,8 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     ]
   },
   response: (file) => [
+    // the gaps of the matrix stand in the draft and in the report
+    ...unless(isMatrixApproved(file), file, 'matrixNotReviewed', '/programme'),
     ...counted(file.findings.filter(isIncomplete).length, file, 'findingsIncomplete', '/findings'),
     ...unless(
       file.small.meeting.some(({more}) => more === 'closing'),
@@ -74,6 +76,7 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     // a paper that was changed after its review is reviewed again
     const open = file.papers.filter(({state}) => state !== 'reviewed').length
     return [
+      ...unless(isMatrixApproved(file), file, 'matrixNotReviewed', '/programme'),
       ...counted(open, file, 'papersUnreviewed', '/papers'),
       ...counted(file.findings.filter(waits).length, file, 'responsesMissing', '/findings'),
       ...counted(unreplied, file, 'repliesMissing', '/findings'),

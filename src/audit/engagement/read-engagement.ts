@@ -1,9 +1,12 @@
 // Everything about one engagement that its page, its gates and its documents need.
+
 import type {Reader} from '../../platform/db/database.ts'
 import {decisionAddress} from '../../platform/decision/index.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Heard} from '../finding/answer/answer.ts'
 import type {FindingTable} from '../finding/tables.ts'
+import {matrixOf} from '../matrix/matrix.store.ts'
+import type {MatrixRow} from '../matrix/matrix.ts'
 import type {PaperRef} from '../paper-refs.ts'
 import {type Impairment, impairmentsOf} from '../team/impairment.store.ts'
 import {isOnFrom} from '../team/team.ts'
@@ -24,6 +27,7 @@ export type EngagementFile = {
   engagement: EngagementTable
   small: Record<SmallKind, SmallRecord[]>
   procedures: AuditProcedureTable[]
+  matrix: MatrixRow[]
   papers: PaperInFile[]
   findings: (FindingTable & Heard)[]
   signOffs: SignOffTable[]
@@ -58,10 +62,12 @@ export async function readEngagementFile(
     SmallRecord[]
   >
   const team = [...new Set(small.member.filter((each) => isOnFrom(each, today)).map(({who}) => who ?? ''))]
+  const [procedures, matrix] = await Promise.all([proceduresInFile(db, id), matrixOf(db, id)])
   return {
     engagement,
     small,
-    procedures: await proceduresInFile(db, id),
+    procedures,
+    matrix,
     papers: await papersInFile(db, id),
     findings: await findingsInFile(db, id),
     signOffs: await signOffsInFile(db, id),

@@ -16,6 +16,7 @@ export async function meetingSheet(parts: Parts, engagement: EngagementRow, row:
   return {
     title: titles[row.kind],
     crumbs: [],
+    annex: null,
     office: [...new Set([unit, office])].filter(Boolean).join(' '),
     under: `เรื่อง ${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}${place}`,
     back: meetingsAddress(engagement.id),

@@ -1,8 +1,11 @@
 // What its preparer has signed and another person now has to review, in the engagements the reader may review.
+
 import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {AuditProcedureTable, EngagementTable, SignOffTable} from '../engagement/tables.ts'
+import {matricesOf} from '../matrix/matrix.store.ts'
+import type {MatrixRow} from '../matrix/matrix.ts'
 import type {WorkingPaperTable} from './tables.ts'
 
 export type PaperToReview = Pick<WorkingPaperTable, 'engagementId' | 'hands'> & Pick<EngagementTable, 'title'>
@@ -20,16 +23,17 @@ export const papersToReview = (db: Reader, ability: Ability): Promise<PaperToRev
 
 export type ProgrammeSigned = Pick<EngagementTable, 'id' | 'title'> & {
   procedures: AuditProcedureTable[]
+  matrix: MatrixRow[]
   signOffs: SignOffTable[]
 }
 
-/** Programmes with a signature, in engagements whose fieldwork has not ended. */
+/** Programmes with a signature, in engagements whose report has not gone up. */
 export async function programmesSigned(db: Reader, ability: Ability): Promise<ProgrammeSigned[]> {
   const engagements = await db
     .selectFrom('engagement')
     .select(['id', 'title'])
     .where(visible(ability, 'review', 'Engagement', 'engagement'))
-    .where('state', 'in', ['notified', 'programme-approved', 'fieldwork'])
+    .where('state', 'in', ['notified', 'programme-approved', 'fieldwork', 'draft-report', 'response'])
     .orderBy('id')
     .execute()
   const ids = engagements.map(({id}) => id)
@@ -41,16 +45,18 @@ export async function programmesSigned(db: Reader, ability: Ability): Promise<Pr
     .where('subject', '=', 'programme')
     .orderBy('id')
     .execute()
-  const procedures = await db
+  const asked = db
     .selectFrom('auditProcedure')
     .selectAll()
     .where('engagementId', 'in', ids)
     .orderBy('position')
     .orderBy('id')
     .execute()
+  const [procedures, matrices] = await Promise.all([asked, matricesOf(db, ids)])
   return engagements.map((each) => ({
     ...each,
     procedures: procedures.filter(({engagementId}) => engagementId === each.id),
+    matrix: matrices.get(each.id) ?? [],
     signOffs: signOffs.filter(({engagementId}) => engagementId === each.id),
   }))
 }

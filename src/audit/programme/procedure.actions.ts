@@ -1,10 +1,12 @@
 // The procedures of a programme: adding, ordering and assigning them, or leaving them out with a reason.
+
 import {conflict, invalidField, notFound} from '../../platform/refusal.ts'
 import type {Work} from '../../platform/work.ts'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import {hasReached} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable} from '../engagement/tables.ts'
+import {unlinkProcedure} from '../matrix/matrix.store.ts'
 import {isMember} from '../team/team.store.ts'
 import {dueDays} from './due-days.ts'
 import {periodLeft} from './period.store.ts'
@@ -93,6 +95,7 @@ export async function removeProcedure(work: Work, engagementId: string, id: stri
   const engagement = await programmeFor(work, engagementId)
   const row = await procedures.locked(work, id, null, {engagementId})
   if ((await papersOfProcedure(work.db, id)) > 0) throw conflict('programme.problem.papersRest')
+  await unlinkProcedure(work, engagement, row)
   await procedures.remove(work, row, 'procedure-removed', {unitId: engagement.unitId})
 }
 

@@ -11,7 +11,7 @@ import type {EngagementTable, SignOffTable, SignOffWay} from '../engagement/tabl
 import {keepSignOff} from '../paper/sign-off.store.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {tellOfProgramme} from './procedure.store.ts'
-import {programmeContent} from './programme.ts'
+import {contentOf} from './programme.ts'
 import {checklist, editionOf, fingerprint, openWay, programmeState} from './programme-review.ts'
 import {programmeReviewAsked} from './review-people.ts'
 
@@ -24,7 +24,7 @@ const sign = (work: Work, file: EngagementFile, signature: Signature) =>
     subject: 'programme',
     subjectId: file.engagement.id,
     signedVersion: editionOf(file),
-    content: programmeContent(file.procedures),
+    content: contentOf(file),
     ...signature,
   })
 

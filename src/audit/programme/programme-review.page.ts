@@ -6,9 +6,11 @@ import type {Given} from '../../platform/http/form-route.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
+import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {programmeAddress} from './procedure.ts'
 import {programmeCrumbs} from './procedure-form.page.ts'
-import {checklist} from './programme-review.ts'
+import {contentOf} from './programme.ts'
+import {checklist, programmeSignOffs} from './programme-review.ts'
 import type {ReviewWay} from './review-way.ts'
 
 /** Identifies the version of the programme that the form was shown with. */
@@ -20,10 +22,10 @@ const content = z
 export const reviewForm = z.object({note: optionalText(2000), checks: choices(checklist), content})
 export const returnForm = z.object({note: requiredText(2000), content})
 
-type Of = {engagement: EngagementRow; way: ReviewWay; content: string; edition: number; count: number}
+type Of = {engagement: EngagementRow; way: ReviewWay; content: string; edition: number; count: number; risks: number}
 
 /** The form for a reviewer's signature, in the way that is open to him. */
-export function reviewPage({engagement, way, content, edition, count}: Of, given: Given, t: Translate) {
+export function reviewPage({engagement, way, content, edition, count, risks}: Of, given: Given, t: Translate) {
   const back = programmeAddress(engagement.id)
   const checks: FieldDefinition = {
     name: 'checks',
@@ -41,7 +43,10 @@ export function reviewPage({engagement, way, content, edition, count}: Of, given
   return formPage(
     {
       title: t('programme.form.review.title'),
-      lead: t(`programme.form.review.lead.${way}`, {title: engagement.title, edition, count}),
+      lead: [
+        t(`programme.form.review.lead.${way}`, {title: engagement.title, edition, count}),
+        ...(risks > 0 ? [t('matrix.signedWith', {count: risks})] : []),
+      ].join(' '),
       verb: t('programme.form.review.submit'),
       above: programmeCrumbs(engagement, t),
       action: `${back}/review`,
@@ -55,7 +60,11 @@ export function reviewPage({engagement, way, content, edition, count}: Of, given
 }
 
 /** The form for returning a programme, with the reason. */
-export function returnPage({engagement, content, edition}: Omit<Of, 'way' | 'count'>, given: Given, t: Translate) {
+export function returnPage(
+  {engagement, content, edition}: Omit<Of, 'way' | 'count' | 'risks'>,
+  given: Given,
+  t: Translate,
+) {
   const back = programmeAddress(engagement.id)
   return formPage(
     {
@@ -79,4 +88,21 @@ export function returnPage({engagement, content, edition}: Omit<Of, 'way' | 'cou
     given,
     t,
   )
+}
+
+/** The latest first, each marked as valid or not for the present text. */
+export function signaturesOf(file: EngagementFile, t: Translate) {
+  const content = contentOf(file)
+  return programmeSignOffs(file)
+    .map((each) => ({
+      role: t(`programme.signature.${each.role}`),
+      name: each.name,
+      way: each.role === 'preparer' ? null : t(`reviewWay.way.${each.way}`),
+      signedOn: each.signedOn,
+      edition: each.signedVersion,
+      note: each.note,
+      checks: ((JSON.parse(each.checklist ?? '[]') ?? []) as string[]).map((item) => t(`programme.check.${item}`)),
+      holds: each.content === content,
+    }))
+    .reverse()
 }

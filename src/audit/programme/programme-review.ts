@@ -1,23 +1,22 @@
 // Who may approve a programme as it is now: its signatures, its authors, and the way of review that is open.
+
 import {createHash} from 'node:crypto'
 import {conflict, forbidden, Refusal} from '../../platform/refusal.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'
+import {handsOf} from '../matrix/matrix.ts'
 import {draftersOf} from './procedure.ts'
-import {programmeApproval, programmeContent} from './programme.ts'
+import {contentOf, programmeApproval, type Signed} from './programme.ts'
 import {type ReviewAsked, type ReviewWay, reviewWays, wayOf} from './review-way.ts'
 
 /** The checklist for a second look at one's own programme. Words `programme.check.<item>`. */
 export const checklist = ['objectives', 'risks', 'criteria', 'sample', 'evidence', 'time'] as const
-
-type Signed = Pick<EngagementFile, 'procedures' | 'signOffs'>
 
 export const programmeSignOffs = ({signOffs}: Signed): SignOffTable[] =>
   signOffs.filter(({subject}) => subject === 'programme')
 
 /** The preparer's signature on the programme as it is now. None if it has been returned since. */
 export function submissionOf(signed: Signed): SignOffTable | undefined {
-  const content = programmeContent(signed.procedures)
+  const content = contentOf(signed)
   const last = programmeSignOffs(signed).findLast((each) => each.role !== 'reviewer' && each.content === content)
   return last?.role === 'preparer' ? last : undefined
 }
@@ -28,10 +27,10 @@ export function returnOf(signed: Signed): SignOffTable | undefined {
   return last?.role === 'returner' ? last : undefined
 }
 
-/** Everybody who wrote part of it or signed it as its preparer. */
+/** Everybody who wrote part of it or of its matrix, or signed it as its preparer. */
 export function preparersOf(signed: Signed): string[] {
   const submitted = submissionOf(signed)
-  const drafters = signed.procedures.flatMap(draftersOf)
+  const drafters = [...signed.procedures.flatMap(draftersOf), ...(signed.matrix ?? []).flatMap(handsOf)]
   return [...new Set([...drafters, ...(submitted?.accountId ? [submitted.accountId] : [])])]
 }
 
@@ -42,19 +41,19 @@ export function programmeState(signed: Signed): ProgrammeState {
   if (signed.procedures.length === 0) return 'empty'
   if (programmeApproval(signed)) return 'approved'
   if (submissionOf(signed)) return 'submitted'
-  if (returnOf(signed)?.content === programmeContent(signed.procedures)) return 'returned'
+  if (returnOf(signed)?.content === contentOf(signed)) return 'returned'
   return programmeSignOffs(signed).length > 0 ? 'changed' : 'draft'
 }
 
 /** The number of different versions signed so far, including this one. */
 export function editionOf(signed: Signed): number {
   const contents = programmeSignOffs(signed).map(({content}) => content)
-  return new Set([...contents, programmeContent(signed.procedures)]).size
+  return new Set([...contents, contentOf(signed)]).size
 }
 
 /** Identifies the version of the programme a form was shown with. */
-export const fingerprint = ({procedures}: Pick<Signed, 'procedures'>): string =>
-  createHash('sha256').update(programmeContent(procedures)).digest('hex')
+export const fingerprint = (signed: Omit<Signed, 'signOffs'>): string =>
+  createHash('sha256').update(contentOf(signed)).digest('hex')
 
 /**
  * The way in which this account may approve the programme as it is now.

@@ -1,22 +1,25 @@
 // The page of the work programme: its procedures and their progress, its signatures, and what prevents its approval.
+
 import {can, canSome} from '../../platform/access/ability.ts'
 import {formModel} from '../../platform/http/form.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import {newId} from '../../platform/ids.ts'
 import type {Translate} from '../../platform/messages/index.ts'
-import {engagementAddress, hasReached, isOver, nextState} from '../engagement/engagement.ts'
+import type {Earlier} from '../engagement/earlier.store.ts'
+import {engagementAddress, hasReached, isConsulting, isOver, nextState} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
+import {matrixAddress} from '../matrix/matrix.ts'
+import {rowLink} from '../matrix/matrix-words.ts'
 import {papersAddress, whyNotWritten} from '../paper/working-paper.ts'
 import type {Period} from './due-days.ts'
-import type {Earlier} from './procedure.store.ts'
 import {type Progress, procedureAddress, programmeAddress, progressOf, sameProcedure} from './procedure.ts'
 import {periodSaid} from './procedure-form.page.ts'
 import {libraryAddress} from './procedure-template.ts'
-import {programmeContent} from './programme.ts'
 import {above, type FileRead, mayWork, type WorkReader} from './programme-reading.ts'
-import {type ProgrammeState, preparersOf, programmeSignOffs, programmeState, returnOf} from './programme-review.ts'
+import {signaturesOf} from './programme-review.page.ts'
+import {type ProgrammeState, preparersOf, programmeState, returnOf} from './programme-review.ts'
 import {type ReviewAsked, reviewWays, wayOf} from './review-way.ts'
 
 const stateTones: Record<ProgrammeState, string> = {
@@ -85,6 +88,7 @@ export function programmePage({engagement, file, asked, earlier}: Read, reader: 
     print: file.procedures.length > 0 ? `${base}/print` : null,
     all: canSome(ability, 'read', 'ProcedureTemplate') ? libraryAddress : null,
     planPrint: `${engagementAddress(id)}/plan/print`,
+    matrix: isConsulting(engagement) ? null : {href: matrixAddress(id), count: file.matrix.length},
     notice: noticeOf(file, state, reader),
     ways: state === 'submitted' ? reviewWays(asked).map((found) => wayRow(found, t)) : [],
     own: state === 'submitted' && !reviews && preparersOf(file).includes(actor.accountId ?? ''),
@@ -130,23 +134,6 @@ function noticeOf(file: EngagementFile, state: ProgrammeState, {today, t}: WorkR
   return {tone: 'attention', title: t('programme.blocked'), text: null, items}
 }
 
-/** The latest first, each marked as valid or not for the present text. */
-function signaturesOf(file: EngagementFile, t: Translate) {
-  const content = programmeContent(file.procedures)
-  return programmeSignOffs(file)
-    .map((each) => ({
-      role: t(`programme.signature.${each.role}`),
-      name: each.name,
-      way: each.role === 'preparer' ? null : t(`reviewWay.way.${each.way}`),
-      signedOn: each.signedOn,
-      edition: each.signedVersion,
-      note: each.note,
-      checks: ((JSON.parse(each.checklist ?? '[]') ?? []) as string[]).map((item) => t(`programme.check.${item}`)),
-      holds: each.content === content,
-    }))
-    .reverse()
-}
-
 /** `writes`: the reader can start working papers now. */
 type Around = {file: EngagementFile; edits: boolean; keeps: boolean; writes: boolean}
 
@@ -182,6 +169,7 @@ function procedureOf(
     dueOn: row.dueOn,
     progress: {label: t(`programme.progress.${progress}`), tone: progressTones[progress]},
     notDoneReason: row.notDoneReason,
+    risks: file.matrix.filter(({procedureIds}) => procedureIds.includes(row.id)).map((each) => rowLink(each, t)),
     papers: own.map(({id, reference, title}) => ({
       label: `${reference} ${title}`,
       href: `${engagementAddress(engagement.id)}/papers/${id}`,

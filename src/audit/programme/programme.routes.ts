@@ -190,7 +190,7 @@ async function showTaking(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
 
 async function showReview(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const {file, ...reviewed} = await reviewedBy(ctx, parts)
-  const page = reviewPage({...reviewed, count: file.procedures.length}, given, wordsFor(ctx))
+  const page = reviewPage({...reviewed, count: file.procedures.length, risks: file.matrix.length}, given, wordsFor(ctx))
   show(ctx, parts, 'form', page, given.status)
 }
 

@@ -1,27 +1,42 @@
 // The work programme: what its signatures cover, and whether they are valid for the present text.
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from '../engagement/tables.ts'
+import {type MatrixRow, plannedOf} from '../matrix/matrix.ts'
 
-/** The text a signature covers. Assignees and due dates are not part of it and may change later. */
-export const programmeContent = (procedures: readonly AuditProcedureTable[]): string =>
-  JSON.stringify(
-    procedures.map(({id, subject, purpose, what, population, sample}) => ({
-      id,
-      subject,
-      purpose,
-      what,
-      population,
-      sample,
-    })),
-  )
+/**
+ * The text a signature covers: the procedures and the matrix they rest on. Assignees and due dates are not part of it
+ * and may change later. Without a matrix it is the list of procedures alone, as signatures on record have it.
+ */
+export function programmeContent(all: readonly AuditProcedureTable[], matrix: readonly MatrixRow[] = []): string {
+  const procedures = all.map(({id, subject, purpose, what, population, sample}) => ({
+    id,
+    subject,
+    purpose,
+    what,
+    population,
+    sample,
+  }))
+  return JSON.stringify(matrix.length === 0 ? procedures : {procedures, matrix: plannedOf(matrix)})
+}
 
-type Signed = Pick<EngagementFile, 'procedures' | 'signOffs'>
+export type Signed = Pick<EngagementFile, 'procedures' | 'signOffs'> & Partial<Pick<EngagementFile, 'matrix'>>
+
+export const contentOf = ({procedures, matrix}: Omit<Signed, 'signOffs'>): string =>
+  programmeContent(procedures, matrix)
+
+const approvalsOf = ({signOffs}: Signed): SignOffTable[] =>
+  signOffs.filter(({subject, role}) => subject === 'programme' && role === 'reviewer')
 
 /** The valid approval. Undefined if the programme was never approved, or changed since. */
-export const programmeApproval = ({procedures, signOffs}: Signed): SignOffTable | undefined =>
-  signOffs.findLast(
-    ({subject, role, content}) =>
-      subject === 'programme' && role === 'reviewer' && content === programmeContent(procedures),
-  )
+export function programmeApproval(signed: Signed): SignOffTable | undefined {
+  const now = contentOf(signed)
+  return approvalsOf(signed).findLast(({content}) => content === now)
+}
 
 export const isProgrammeApproved = (signed: Signed): boolean => programmeApproval(signed) !== undefined
+
+/** Whether the matrix is the one that was approved. So it is where there never was one. */
+export function isMatrixApproved(signed: Signed): boolean {
+  const {matrix = []} = JSON.parse(approvalsOf(signed).at(-1)?.content ?? '[]') as {matrix?: unknown}
+  return isProgrammeApproved(signed) || JSON.stringify(matrix) === JSON.stringify(plannedOf(signed.matrix ?? []))
+}

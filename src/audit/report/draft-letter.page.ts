@@ -1,11 +1,21 @@
 // The letter that sends the agency the draft report.
-import {letterheadOf, memo, officeNames, type PaperDocument, postOf} from '../../platform/decision/index.ts'
+
+import {
+  letterheadOf,
+  memo,
+  officeNames,
+  type PaperBlock,
+  type PaperDocument,
+  postOf,
+} from '../../platform/decision/index.ts'
 import {type PaperForm, unkeptIn} from '../../platform/documents/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
 import {findingBlocks} from '../finding/finding.paper.ts'
 import {type FindingRow, findingsOf} from '../finding/finding.store.ts'
+import {gapBlocks} from '../matrix/matrix.paper.ts'
+import {matrixOf} from '../matrix/matrix.store.ts'
 import {distributionsOf} from './distribution.store.ts'
 import {reportAddress} from './report.ts'
 
@@ -21,7 +31,7 @@ export const draftReportLetter: PaperForm = {
     const letter = (await distributionsOf(db, id)).find(({paper}) => paper === 'draft-report')?.letter ?? null
     const to = await addresseeOf(parts, db, engagement)
     const sheet = memo({
-      ...draftLetter(engagement, findings, names.unit),
+      ...draftLetter(engagement, findings, names.unit, gapBlocks({matrix: await matrixOf(db, id), findings})),
       to,
       letter,
       day: engagement.draftIssuedOn,
@@ -34,11 +44,11 @@ export const draftReportLetter: PaperForm = {
 }
 
 /** The letter to the agency, with all findings and the date by which to answer. */
-function draftLetter(engagement: EngagementRow, findings: readonly FindingRow[], unitName: string) {
+function draftLetter(engagement: EngagementRow, findings: readonly FindingRow[], unitName: string, gaps: PaperBlock[]) {
   const due = engagement.responseDueOn
   const document: PaperDocument = {
     opening: `ตามที่${unitName}ได้ตรวจสอบเรื่อง “${engagement.title}” นั้น บัดนี้การปฏิบัติงานเสร็จสิ้นแล้ว ขอส่งร่างรายงานผลการตรวจสอบจำนวน ${findings.length} ข้อตรวจพบ มาเพื่อโปรดพิจารณาชี้แจง ดังนี้`,
-    blocks: findings.flatMap(findingBlocks),
+    blocks: [...findings.flatMap(findingBlocks), ...gaps],
     closing: `จึงเรียนมาเพื่อโปรดแจ้งผลการพิจารณาเป็นรายข้อ ว่าเห็นด้วย เห็นด้วยบางส่วน หรือไม่เห็นด้วยพร้อมเหตุผล ตลอดจนการดำเนินการ ผู้รับผิดชอบ และกำหนดเวลา${due ? ` ภายในวันที่ ${formatDay(due, 'th', 'long')}` : ''} จะขอบคุณยิ่ง`,
   }
   return {title: `ร่างรายงานผลการตรวจสอบ ${engagement.title}`, document}

@@ -15,6 +15,7 @@ import {amendedBlocks, withdrawnBlocks} from '../finding/edition/edition.words.t
 import {findingBlocks} from '../finding/finding.paper.ts'
 import {type FindingRow, findingsOf} from '../finding/finding.store.ts'
 import {moneyParts} from '../finding/finding.ts'
+import {gapBlocks} from '../matrix/matrix.paper.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {type OrderRow, ordersOf} from './report.store.ts'
 
@@ -48,6 +49,7 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
       ]),
       ...totalBlocks(findings),
       ...withdrawnBlocks(editions),
+      ...gapBlocks(file),
       ...(report.disclosure ? [heading('วิธีสอบทานงานตรวจสอบ'), ...lines(report.disclosure)] : []),
       ...orderBlocks(orders),
     ],

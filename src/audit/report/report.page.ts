@@ -11,6 +11,7 @@ import {type Block, engagementAddress, engagementsAddress, isConsulting, isOver}
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {findingsOfAddress} from '../finding/finding.ts'
 import {findingsOfEngagement} from '../finding/finding-list.page.ts'
+import {gapsShown} from '../matrix/matrix-panels.page.ts'
 import type {PaperRef} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementReportTable} from '../tables.ts'
@@ -70,6 +71,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       read,
       reader,
     ),
+    gaps: gapsShown(file, t),
     allFindings: findingsOfAddress(engagement.id),
     governorWords: report?.governorWords ?? null,
     ordersTitle: t(`report.orders.${ordersStand(report)}`),

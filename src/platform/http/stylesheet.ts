@@ -33,6 +33,7 @@ export const own = [
   'scoring',
   'way',
   'engagement',
+  'matrix',
   'schedule',
   'quality',
   'assessment',

@@ -1,0 +1,22 @@
+import type {Reader} from '../../platform/db/database.ts'
+import {type Earlier, earlierWith, ofSameThing} from '../engagement/earlier.store.ts'
+import type {EngagementTable} from '../engagement/tables.ts'
+import {matricesOf} from './matrix.store.ts'
+import type {MatrixRow} from './matrix.ts'
+
+/** `same`: what it has in common with the present engagement. Words `matrix.earlier.<same>`. */
+export type EarlierMatrix = Earlier & {same: 'thing' | 'title' | 'agency'; matrix: MatrixRow[]}
+
+/** Last time: the latest matrix for the same item of the universe, under the same title, and at the same agency. */
+export async function earlierMatrices(db: Reader, engagement: EngagementTable): Promise<EarlierMatrix[]> {
+  const latest = earlierWith(db, engagement, 'matrixRow')
+  const all = [
+    {same: 'thing', found: await ofSameThing(db, engagement, 'matrixRow')},
+    {same: 'title', found: await latest.where('engagement.title', '=', engagement.title).executeTakeFirst()},
+    {same: 'agency', found: await latest.where('engagement.agencyId', '=', engagement.agencyId).executeTakeFirst()},
+  ] as const
+  const known = all.flatMap(({same, found}) => (found ? [{...found, same}] : []))
+  const ids = known.map(({id}) => id)
+  const matrices = await matricesOf(db, ids)
+  return known.filter(({id}, at) => ids.indexOf(id) === at).map((it) => ({...it, matrix: matrices.get(it.id) ?? []}))
+}

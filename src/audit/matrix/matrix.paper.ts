@@ -1,0 +1,77 @@
+// The matrix as a table on paper, and what a report says of it. Always in Thai.
+import {cell, figure, heading, type PaperBlock, text} from '../../platform/decision/index.ts'
+import {translator} from '../../platform/messages/index.ts'
+import type {EngagementFile} from '../engagement/read-engagement.ts'
+import {gapsOf, levelOf, levelsFrom, type MatrixRow, type Standing, standingOf} from './matrix.ts'
+import {controlSaid, findingsOn, levelBadge, noteOf} from './matrix-words.ts'
+
+const words = translator('th')
+
+type Read = Pick<EngagementFile, 'matrix' | 'findings'>
+
+const stacked = (...lines: (string | null | false)[]) => cell(lines.filter(Boolean).join('\n') || '-')
+const listed = (label: string, numbers: readonly number[]) => numbers.length > 0 && `${label} ${numbers.join(', ')}`
+
+const findingsSaid = (row: MatrixRow, findings: Read['findings']) =>
+  listed(
+    'ข้อตรวจพบที่',
+    findingsOn(row, findings).map(({number}) => number),
+  )
+
+/** `results`: with what the tests showed, and the findings of these that hang on each row. Null for the plan. */
+export function matrixBlocks(
+  {matrix, procedures}: Pick<EngagementFile, 'matrix' | 'procedures'>,
+  results: Pick<Read, 'findings'> | null,
+): PaperBlock[] {
+  const numbers = (row: MatrixRow) => procedures.flatMap(({id}, at) => (row.procedureIds.includes(id) ? at + 1 : []))
+  const head = ['เรื่องและวัตถุประสงค์', 'ความเสี่ยง', 'การควบคุม', 'วิธีทดสอบ', ...(results ? ['ผลการทดสอบ'] : [])]
+  const rows = matrix.map((row) => [
+    figure(String(row.number)),
+    stacked(row.subject, row.objective),
+    stacked(row.risk, `โอกาส ${row.likelihood} × ผลกระทบ ${row.impact}`, `ระดับ${levelBadge(row, words).label}`),
+    stacked(row.control ?? words('matrix.standing.no-control'), controlSaid(row, words)),
+    stacked(row.test, listed('แนวการตรวจสอบข้อ', numbers(row))),
+    ...(results
+      ? [stacked(words(`matrix.standing.${standingOf(row)}`), noteOf(row), findingsSaid(row, results.findings))]
+      : []),
+  ])
+  return [{kind: 'table', head: [figure('ที่'), ...head.map(cell)], rows}, text(words('matrix.levels', levelsFrom))]
+}
+
+/** A control without a result was not tested, as far as a report can tell. */
+export function reportedStanding(row: MatrixRow): Exclude<Standing, 'open'> {
+  const standing = standingOf(row)
+  return standing === 'open' ? 'not-tested' : standing
+}
+
+/** How many risks and controls there are, and how they fared. */
+export function summaryOf(matrix: readonly MatrixRow[]): string {
+  const count = (standing: Standing) => matrix.filter((row) => reportedStanding(row) === standing).length
+  const risks = new Set(matrix.map(({subject, risk}) => JSON.stringify([subject, risk]))).size
+  const [bare, controls] = [count('no-control'), matrix.length - count('no-control')]
+  const fared = (['effective', 'in-part', 'failed', 'not-tested'] as const)
+    .filter((standing) => count(standing) > 0)
+    .map((standing) => `${words(`matrix.standing.${standing}`)} ${count(standing)} รายการ`)
+  return [
+    `ได้ประเมินความเสี่ยง ${risks} ข้อ`,
+    bare > 0 && `ในจำนวนนี้ไม่มีการควบคุม ${bare} ข้อ`,
+    controls > 0 && `การควบคุมที่ประเมินมี ${controls} รายการ ได้แก่ ${fared.join(' ')}`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/**
+ * All that the agency and the readers of a report learn of the matrix: counts, and the gaps with the level of their
+ * risk. Nothing for an engagement without one.
+ */
+export function gapBlocks({matrix, findings}: Read): PaperBlock[] {
+  if (matrix.length === 0) return []
+  const rows = gapsOf(matrix).map((row) => [
+    stacked(row.risk, `(ความเสี่ยง${words(`matrix.levelName.${levelOf(row).level}`)})`),
+    stacked(row.control),
+    stacked(words(`matrix.standing.${reportedStanding(row)}`), noteOf(row), findingsSaid(row, findings)),
+  ])
+  const table: PaperBlock = {kind: 'table', head: ['ความเสี่ยง', 'การควบคุม', 'ช่องว่างที่พบ'].map(cell), rows}
+  return [heading('ผลการประเมินความเสี่ยงและการควบคุม'), text(summaryOf(matrix)), ...(rows.length > 0 ? [table] : [])]
+}
