@@ -7,6 +7,7 @@ import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
 import {agencies} from '../agencies.ts'
 import {issueFindings} from '../finding/draft/draft.actions.ts'
+import {dropEditionsIn} from '../finding/edition/edition.actions.ts'
 import {distributions} from '../report/distribution.store.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {engagementFor, keepStep} from './engagement.actions.ts'
@@ -84,6 +85,7 @@ export async function cancelEngagement(
 ): Promise<void> {
   const row = await engagementFor(work, id, 'lead', version)
   if (row.reportSubmittedOn !== null) throw conflict('engagement.problem.reported')
+  await dropEditionsIn(work, row, reason)
   await keepStep(work, id, 'cancelled', work.today, reason)
   const changes = {state: 'cancelled', cancelledOn: work.today, cancelReason: reason} as const
   await engagements.change(work, row, changes, 'cancelled', {after: {day: work.today}, reason})

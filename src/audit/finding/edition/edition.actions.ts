@@ -13,7 +13,7 @@ import type {EngagementTable} from '../../tables.ts'
 import {requireTeam} from '../../team/team.ts'
 import {requireUnimpaired} from '../../team/unimpaired.ts'
 import {editionOf, isConfirmed} from '../answer/answer.ts'
-import {findingById, findings} from '../finding.store.ts'
+import {findingById, findings, findingsOf} from '../finding.store.ts'
 import {keepFollowUp} from '../follow-up/follow-up.actions.ts'
 import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
 import {isSerious, severitiesOn} from '../severity.ts'
@@ -125,6 +125,14 @@ export async function dropEdition(work: Work, id: string, {words, version}: {wor
   if ((await wayFor(work, held)) === null) await requireTeam(work, held.engagement)
   await drop(work, held, words, work.actor.name)
   await withdrawReturned(work, editionSubject, id)
+}
+
+/** Nobody could issue or drop an edition after its engagement is cancelled. */
+export async function dropEditionsIn(work: Work, engagement: EngagementTable, words: string): Promise<void> {
+  for (const finding of await findingsOf(work.db, engagement.id)) {
+    const edition = (await editionsOf(work.db, finding.id)).find(isWaiting)
+    if (edition) await drop(work, {engagement, finding, edition}, words, work.actor.name)
+  }
 }
 
 function drop(work: Work, {finding, edition}: Held, words: string | null, endedByName: string | null): Promise<void> {

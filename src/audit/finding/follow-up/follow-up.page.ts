@@ -38,7 +38,8 @@ export function followUpPanel({finding, responses, steps, files}: Read, {ability
   })
   const confirmed = responses.filter(isConfirmed)
   const response = confirmed.at(-1)
-  const replies = response && way('follow-up', 'reply', open && mayReply(response, finding.reportSubmittedOn))
+  const goesOn = open && finding.engagementState !== 'cancelled'
+  const replies = response && way('follow-up', 'reply', goesOn && mayReply(response, finding.reportSubmittedOn))
   const asked = finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
   return {
     badge: standingBadge(finding, t),

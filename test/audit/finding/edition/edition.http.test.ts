@@ -159,6 +159,20 @@ test('an amendment is complete, changes something and waits alone; a dropped one
   t.like(await office.rowOf(id), {edition: 2, seriousNotedOn: '2027-01-15'})
 })
 
+test('a cancelled engagement leaves no proposal that nobody could settle', async (t) => {
+  const office = await hearing(t)
+  const {chief, address} = office
+  const id = await office.issued()
+  await office.answers(id, disagreement)
+  const edition = await office.withdraws(id)
+  await send(t, chief, `${address}/cancellation`, {
+    reason: 'สตง. ตรวจแทน',
+    version: String((await office.engagement()).version),
+  })
+  t.like(await read(chief, edition), {dropped: 'สตง. ตรวจแทน'})
+  t.notRegex((await chief.client.get(`/audit/findings/${id}`)).text, /\/reply"|editions\/withdrawal/)
+})
+
 test('a report on its way is recalled first; what the governor has decided on is changed by him alone', async (t) => {
   const office = await hearing(t)
   const {auditor, chief, contact, governor, report, rowOf} = office
