@@ -3,6 +3,7 @@ import {exportJob} from '../platform/exports/index.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {abilities} from './abilities.ts'
+import {exportHitsJob, testLedgerJob} from './analysis/analysis.ts'
 import {annualReportMatter} from './annual-report/annual-report.ts'
 import {auditAddress} from './audit-tabs.ts'
 import {stampOnAudits} from './audit-year.store.ts'
@@ -90,6 +91,8 @@ export const audit: Slice = {
   jobs: {
     'audit.renew-keys': later(async () => (await import('./renew-keys.ts')).renewAuditKeys),
     [readLedgerJob]: later(async () => (await import('./ledger/ledger.job.ts')).readLedger),
+    [testLedgerJob]: later(async () => (await import('./analysis/analysis.actions.ts')).testLedger),
+    [exportHitsJob]: exportJob(later(async () => (await import('./analysis/hits.sheet.ts')).hitsSheetOf)),
     [exportFindingsJob]: exportJob(later(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
   },
   judged: [judgedAuditor, judgedAuditUnit, judgedCharter, judgedPlan, judgedEngagement, judgedFinding],

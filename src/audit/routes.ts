@@ -1,4 +1,5 @@
 import type {DefinePages} from '../platform/slice.ts'
+import {analysisRoutes} from './analysis/analysis.routes.ts'
 import {annualReportRoutes} from './annual-report/annual-report.routes.ts'
 import {auditeeRoutes} from './auditee/notice.routes.ts'
 import {auditorRoutes} from './auditor/auditor.routes.ts'
@@ -86,4 +87,5 @@ export const routes: DefinePages = (router, parts) => {
   annualReportRoutes(router, parts)
   teamRoutes(router, parts)
   auditorKinRoutes(router, parts)
+  analysisRoutes(router, parts)
 }

@@ -1,6 +1,14 @@
 // The printed working paper and the printed index of papers: in Thai, naming who prepared and who reviewed each paper,
 // and how.
-import {cell, figure, heading, type PaperBlock, shownDocument, text} from '../../platform/decision/index.ts'
+import {
+  cell,
+  figure,
+  heading,
+  type PaperBlock,
+  shownBlocks,
+  shownDocument,
+  text,
+} from '../../platform/decision/index.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
@@ -19,7 +27,8 @@ const headOf = ({title, agencyName, fiscalYear, number}: EngagementRow, unitName
   agency: agencyName,
 })
 
-export function paperPrint(read: PaperRead, unitName: string) {
+/** `annex`: the tables of the results that it holds. */
+export function paperPrint(read: PaperRead, unitName: string, annex: readonly PaperBlock[]) {
   const {engagement, paper} = read
   return {
     title: `${t('paper.one')} ${paper.reference}`,
@@ -30,6 +39,7 @@ export function paperPrint(read: PaperRead, unitName: string) {
     reference: paper.reference,
     subject: paper.title,
     signatures: signatureLines(read),
+    annex: shownBlocks(annex),
     document: shownDocument({opening: '', blocks: blocksOf(read), closing: ''}),
   }
 }
@@ -108,6 +118,7 @@ export function indexPrint(engagement: EngagementRow, rows: readonly ListedPaper
     name: t('paper.index'),
     reference: null,
     subject: null,
+    annex: [],
     signatures: [],
     document: shownDocument({opening: '', blocks: [indexTable(rows)], closing: ''}),
   }
@@ -136,6 +147,7 @@ export function samplePrint({engagement, paper}: PaperRead, sample: Sample, unit
     reference: paper.reference,
     subject: paper.title,
     signatures: [],
+    annex: [],
     document: shownDocument({
       opening: sampleLine(sample, t),
       blocks: [

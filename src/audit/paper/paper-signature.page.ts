@@ -42,6 +42,7 @@ function contentLines(content: SignedContent, t: Translate) {
     title: `${content.reference} ${content.title}`,
     texts: longTexts.map((part) => ({label: t(`paper.${part}`), text: content[part] ?? ''})),
     sample: sample && sampleLine(sample, t),
+    results: (content.results ?? []).map(({title, sha256}) => ({title, hash: shortHash(sha256)})),
     evidence: content.evidence.map(({name, edition, sha256}) => ({name, edition, hash: shortHash(sha256), sha256})),
   }
 }

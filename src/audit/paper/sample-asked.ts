@@ -1,5 +1,4 @@
 // The form that draws a sample: the population in one of three forms, the size, the method and the seed.
-import {randomInt} from 'node:crypto'
 import {z} from 'zod'
 import type {State} from '../../platform/http/context.ts'
 import {choice, optionalText, optionalWholeNumber, wholeNumber} from '../../platform/http/fields.ts'
@@ -10,7 +9,7 @@ import type {Table} from '../../platform/table/read-table.ts'
 import {rowsNamed} from '../../platform/table/reading.ts'
 import {cleanCell, wordKey} from '../../platform/table/texts.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
-import {mostInPopulation, mostInSample, mostLines, type Sample, sampleMethods} from './sample.ts'
+import {madeSeed, mostInPopulation, mostInSample, mostLines, type Sample, sampleMethods} from './sample.ts'
 
 const form = z.object({
   population: choice(['numbers', 'list', 'workbook']),
@@ -38,9 +37,6 @@ export function readSampleAsked({body, uploads}: Pick<State, 'body' | 'uploads'>
   const given = readForm(form, body, missing)
   return {...given, seed: given.seed ?? madeSeed()}
 }
-
-/** Ten digits, which are easy to read aloud and to type again. */
-const madeSeed = () => String(randomInt(1_000_000_000, 10_000_000_000))
 
 /** A population that was typed into the form. */
 export const typedPopulation = ({population, count, lines}: Form): Population =>

@@ -1,6 +1,6 @@
 // Samples that anybody can draw again: the same population, size, method and seed give the same items
 // (docs/sampling.md).
-import {createHash} from 'node:crypto'
+import {createHash, randomInt} from 'node:crypto'
 
 export const sampleMethods = ['random', 'interval'] as const
 export type SampleMethod = (typeof sampleMethods)[number]
@@ -25,6 +25,9 @@ export type Sample = Draw & {
   drawnByName: string
 }
 
+/** Ten digits, which are easy to read aloud and to type again. */
+export const madeSeed = (): string => String(randomInt(1_000_000_000, 10_000_000_000))
+
 /** Draws distinct numbers from 1 to `count`, in ascending order. */
 export function drawSample({count, size, method, seed}: Draw): number[] {
   const below = numbersOf(seed)
@@ -45,12 +48,11 @@ function atRandom(count: number, size: number, below: (limit: number) => number)
 
 /** Every `count / size`-th item, starting within the first interval. Uses whole numbers only, so nothing is rounded. */
 const byInterval = (count: number, size: number, begin: number): number[] =>
-  Array.from({length: size}, (_, step) => Math.floor((begin + step * count) / size) + 1)
-
-const words = 2 ** 32
+  Array.from({length: size}, (_, step) => Number((BigInt(begin) + BigInt(step) * BigInt(count)) / BigInt(size)) + 1)
 
 /**
  * Uniformly distributed whole numbers below a limit, taken from SHA-256 of `seed:0`, `seed:1`, ... in words of 32 bits.
+ * A limit beyond one word, such as a sum of satang, takes two.
  */
 function numbersOf(seed: string): (limit: number) => number {
   let block = Buffer.alloc(0)
@@ -65,10 +67,12 @@ function numbersOf(seed: string): (limit: number) => number {
     return block.readUInt32BE(at - 4)
   }
   return (limit) => {
-    const fair = words - (words % limit)
+    const isWide = limit > 2 ** 32
+    const all = isWide ? 2n ** 64n : 2n ** 32n
+    const fair = all - (all % BigInt(limit))
     for (;;) {
-      const word = next()
-      if (word < fair) return word % limit
+      const number = isWide ? (BigInt(next()) << 32n) + BigInt(next()) : BigInt(next())
+      if (number < fair) return Number(number % BigInt(limit))
     }
   }
 }

@@ -31,6 +31,8 @@ export type WorkingPaperTable = Recorded & {
   purpose: string | null
   source: string | null
   sample: string | null
+  /** The results of tests and samples of ledgers that it holds, as JSON. */
+  ledgerResults: string | null
   workDone: string | null
   result: string | null
   conclusion: string | null

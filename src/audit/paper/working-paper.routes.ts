@@ -9,6 +9,7 @@ import {conflict, forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
+import {resultsInPrint, resultsOfPage} from '../analysis/in-paper.page.ts'
 import {wayOf} from '../programme/review-way.ts'
 import {readerOf} from '../reader.ts'
 import {crossReferenceRoutes} from './cross-reference.routes.ts'
@@ -149,12 +150,15 @@ async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
   const read = await readPaper(ctx, parts)
   const history = await timelineFor(parts, caller, 'WorkingPaper', read.paper.id, lang)
   const reader = {...readerOf(ctx, parts), accountId: caller.actor.accountId}
-  show(ctx, parts, 'audit/paper/show', paperPage(read, history, reader))
+  const results = await resultsOfPage(parts.db, read, reader)
+  show(ctx, parts, 'audit/paper/show', {...paperPage(read, history, reader), results})
 }
 
 async function printPaper(ctx: Ctx, parts: Parts): Promise<void> {
   const read = await readPaper(ctx, parts)
-  await showDocument(ctx, parts, 'audit/paper/print', paperPrint(read, await unitNameOf(parts, read.engagement.unitId)))
+  const unitName = await unitNameOf(parts, read.engagement.unitId)
+  const annex = await resultsInPrint(parts.db, ctx.state.caller.ability, read.paper)
+  await showDocument(ctx, parts, 'audit/paper/print', paperPrint(read, unitName, annex))
 }
 
 async function showEdit(ctx: Ctx, parts: Parts, given: Given): Promise<void> {

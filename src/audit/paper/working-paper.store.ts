@@ -20,6 +20,7 @@ export const papers = noun('workingPaper', {
     'referenceKey',
     'procedureId',
     'sample',
+    'ledgerResults',
     'state',
     'preparerId',
     'reviewerId',

@@ -70,15 +70,22 @@ export type PaperInput = z.output<typeof workingPaper>
 export const missingParts = (paper: Pick<WorkingPaperTable, (typeof longTexts)[number]>) =>
   longTexts.filter((part) => paper[part] === null)
 
+/** A result of a test or sample of a ledger. Its hash covers the ledger's rows, the parameters and what was found. */
+export type HeldResult = {id: string; title: string; sha256: string}
+
+export const resultsIn = ({ledgerResults}: Pick<WorkingPaperTable, 'ledgerResults'>): HeldResult[] =>
+  JSON.parse(ledgerResults ?? '[]')
+
 export type SignedContent = Pick<
   WorkingPaperTable,
   'reference' | 'title' | 'procedureId' | (typeof longTexts)[number]
 > & {
   sample: object | null
+  results?: HeldResult[]
   evidence: Pick<EvidenceTable, 'id' | 'name' | 'edition' | 'sha256'>[]
 }
 
-/** What a signature covers, as JSON: the whole text, the sample as drawn, and the evidence with its hashes. */
+/** What a signature covers, as JSON: the whole text, the sample as drawn, results and evidence with their hashes. */
 export function paperContent(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
   const {reference, title, procedureId, purpose, source, workDone, result, conclusion} = paper
   const sample = sampleOf(paper.sample)
@@ -90,6 +97,7 @@ export function paperContent(paper: WorkingPaperTable, evidence: readonly Eviden
     source,
     // its hash stands for the population
     sample: sample && {...sample, lines: null},
+    ...(paper.ledgerResults && {results: resultsIn(paper)}),
     workDone,
     result,
     conclusion,

@@ -1,0 +1,90 @@
+// Tests of the amounts of rows.
+import type {Hit, Terms} from './analysis.ts'
+import {at, type Book, type LedgerTest, purchases, rowsWhere, runs, transactions} from './book.ts'
+import {isPaid} from './doubles.ts'
+
+const amountsWhere = (book: Book, is: (amount: number) => boolean) => ({
+  hits: rowsWhere(book, (line) => is(at(book.amount, line))),
+})
+
+export const roundSums: LedgerTest = {
+  kinds: transactions,
+  reads: ['amount'],
+  defaults: () => ({unit: 10_000_00}),
+  find: (book, {unit}) => amountsWhere(book, (amount) => amount > 0 && amount % unit === 0),
+}
+
+/** The limit itself is still within it. */
+export const underLimit: LedgerTest = {
+  kinds: purchases,
+  reads: ['amount'],
+  defaults: ({limit}) => ({limit, percent: 5}),
+  find: (book, {limit, percent}) =>
+    amountsWhere(book, (amount) => amount <= limit && (limit - amount) * 100 <= limit * percent),
+}
+
+export const notPositive: LedgerTest = {
+  // half the rows of vouchers are credits
+  kinds: transactions.filter((kind) => kind !== 'vouchers'),
+  reads: ['amount'],
+  find: (book) => amountsWhere(book, (amount) => amount <= 0),
+}
+
+export const splitting: LedgerTest = {
+  kinds: purchases,
+  reads: ['party', 'day', 'amount'],
+  defaults: ({limit}) => ({limit, least: Math.ceil(limit / 10), days: 7}),
+  async find(book, terms) {
+    const {party, day, amount} = book
+    const isPiece = (line: number) => at(amount, line) >= terms.least && at(amount, line) <= terms.limit
+    const parties = runs(await book.sorted([party, day], isPiece), (a, b) => party[a] === party[b])
+    return {hits: parties.flatMap((lines) => splits(book, lines, terms))}
+  },
+}
+
+/** From each purchase on, those of the next `days`, if together they pass the limit. No purchase is in two hits. */
+function* splits({day, amount}: Book, lines: Int32Array, {limit, days}: Terms): Generator<Hit> {
+  for (let start = 0, end = 0, sum = 0; start < lines.length; ) {
+    const last = at(day, at(lines, start)) + days
+    while (end < lines.length && at(day, at(lines, end)) <= last) sum += at(amount, at(lines, end++))
+    if (sum > limit) {
+      yield {lines: lines.subarray(start, end), note: {over: sum - limit}}
+      ;[start, sum] = [end, 0]
+    } else sum -= at(amount, at(lines, start++))
+  }
+}
+
+/** With fewer payments, nothing is usual for a party. */
+const fewestForUsual = 5
+
+export const unusual: LedgerTest = {
+  kinds: transactions,
+  reads: ['party', 'amount'],
+  defaults: () => ({times: 10}),
+  async find(book, {times}) {
+    const {party, amount} = book
+    const parties = runs(
+      await book.sorted([party, amount], isPaid(book)),
+      (a, b) => party[a] === party[b],
+      fewestForUsual,
+    )
+    return {
+      hits: parties.flatMap(function* (lines) {
+        const median = at(amount, at(lines, (lines.length - 1) >> 1))
+        for (const line of lines) if (at(amount, line) > median * times) yield {lines: [line], note: {median}}
+      }),
+    }
+  },
+}
+
+export const oneTime: LedgerTest = {
+  kinds: purchases,
+  reads: ['party', 'amount'],
+  defaults: () => ({least: 100_000_00}),
+  async find(book, {least}) {
+    const {party, amount} = book
+    const parties = runs(await book.sorted([party], isPaid(book)), (a, b) => party[a] === party[b], 1)
+    const once = parties.filter((lines) => lines.length === 1 && at(amount, at(lines, 0)) >= least)
+    return {hits: once.map((lines) => ({lines}))}
+  },
+}

@@ -1,0 +1,89 @@
+// Tests of the days of rows.
+import {dayFrom, dayNumber, weekdayOfNumber} from '../../platform/thai/day.ts'
+import {at, countWhere, type LedgerTest, partsOf, remarkOn, rowsWhere, transactions} from './book.ts'
+
+export const outsidePeriod: LedgerTest = {
+  kinds: transactions,
+  reads: ['day'],
+  defaults: ({from, to}) => ({from, to}),
+  find(book, {from, to}) {
+    const [first, last] = [dayNumber(from), dayNumber(to)]
+    return {hits: rowsWhere(book, (line) => at(book.day, line) < first || at(book.day, line) > last)}
+  },
+}
+
+export const weekends: LedgerTest = {
+  kinds: transactions,
+  reads: ['day'],
+  find(book) {
+    const weekday = (line: number) => weekdayOfNumber(at(book.day, line))
+    return {
+      hits: rowsWhere(
+        book,
+        (line) => weekday(line) % 6 === 0,
+        (line) => ({weekday: weekday(line)}),
+      ),
+    }
+  },
+}
+
+export const holidays: LedgerTest = {
+  kinds: transactions,
+  reads: ['day'],
+  defaults: ({holidays, years}) => ({holidays, years}),
+  find(book, terms) {
+    const names = new Map(Object.entries(terms.holidays).map(([day, name]) => [dayNumber(day), name]))
+    const years = terms.years.map((year) => ({
+      first: dayNumber(dayFrom(year, 1, 1)),
+      last: dayNumber(dayFrom(year, 12, 31)),
+    }))
+    const isUncovered = (day: number) => years.every(({first, last}) => day < first || day > last) && !Number.isNaN(day)
+    const rows = countWhere(book, (line) => isUncovered(at(book.day, line)))
+    return {
+      hits: rowsWhere(
+        book,
+        (line) => names.has(at(book.day, line)),
+        (line) => ({name: names.get(at(book.day, line)) ?? ''}),
+      ),
+      said: remarkOn('noHolidays', rows),
+    }
+  },
+}
+
+export const paidLate: LedgerTest = {
+  kinds: ['payments'],
+  reads: ['day', 'dueOn'],
+  defaults: () => ({days: 0}),
+  find(book, {days}) {
+    const late = (line: number) => at(book.day, line) - at(book.dueOn, line)
+    return {
+      hits: rowsWhere(
+        book,
+        (line) => late(line) > days,
+        (line) => ({count: late(line)}),
+      ),
+    }
+  },
+}
+
+/** The last day of each age but the oldest. */
+export const ages = [0, 30, 60, 90, 180, 365] as const
+
+export const ageing: LedgerTest = {
+  kinds: ['advances', 'contracts'],
+  reads: ['since', 'amount'],
+  defaults: ({asOf}) => ({asOf, days: 30}),
+  find(book, {asOf, days}) {
+    const last = dayNumber(asOf)
+    const ageOf = (line: number) => (at(book.amount, line) > 0 ? last - at(book.since, line) : Number.NaN)
+    const partOf = (age: number) => (Number.isNaN(age) ? -1 : ages.findLastIndex((most) => age > most) + 1)
+    return {
+      hits: rowsWhere(
+        book,
+        (line) => ageOf(line) > days,
+        (line) => ({count: ageOf(line)}),
+      ),
+      parts: partsOf(book, ages.length + 1, (line) => partOf(ageOf(line))),
+    }
+  },
+}

@@ -1,0 +1,34 @@
+// All tests by name, and which of them a ledger allows.
+import type {LedgerField} from '../ledger/ledger.ts'
+import * as amounts from './amounts.ts'
+import {type TestKind, testKinds} from './analysis.ts'
+import {abnormalBalances, unbalanced, unfooted} from './balances.ts'
+import {fieldsFor, type LedgerTest, type Shape} from './book.ts'
+import {emptyCells, unreadCells} from './cells.ts'
+import {ageing, holidays, outsidePeriod, paidLate, weekends} from './days.ts'
+import {doubles, nearAmounts, nearDoubles, otherParty, sameReference} from './doubles.ts'
+import {firstDigits} from './first-digits.ts'
+import {gaps, outOfOrder, repeatedNumbers, reusedNumbers} from './numbers.ts'
+
+export const ledgerTests: Record<TestKind, LedgerTest> = {
+  ...{doubles, nearDoubles, nearAmounts, sameReference, otherParty},
+  ...{gaps, repeatedNumbers, reusedNumbers, outOfOrder},
+  ...{outsidePeriod, weekends, holidays, paidLate, ageing},
+  ...{...amounts, firstDigits},
+  ...{abnormalBalances, unfooted, unbalanced},
+  ...{emptyCells, unreadCells},
+}
+
+/** The fields that a test looks at. */
+export const fieldsOfTest = (kind: TestKind, shape: Shape): LedgerField[] => [
+  ...new Set(ledgerTests[kind].reads.flatMap((column) => fieldsFor(column, shape))),
+]
+
+/** The tests for this kind of ledger, each with the fields that it needs and the file lacks. */
+export const testsFor = (shape: Shape): {kind: TestKind; lacks: LedgerField[]}[] =>
+  testKinds
+    .filter((kind) => ledgerTests[kind].kinds.includes(shape.kind))
+    .map((kind) => ({kind, lacks: fieldsOfTest(kind, shape).filter((field) => !shape.fields.includes(field))}))
+
+export const offeredTests = (shape: Shape): TestKind[] =>
+  testsFor(shape).flatMap(({kind, lacks}) => (lacks.length === 0 ? kind : []))

@@ -1,0 +1,71 @@
+// Tests of the numbers of documents.
+import type {Hit} from './analysis.ts'
+import {at, type Book, differ, groups, type LedgerTest, remarkOn, runs, transactions} from './book.ts'
+
+/** The rows of each number that has at least `fewest`. */
+export async function byNumber(book: Book, fewest: number) {
+  const {number} = book
+  return runs(await book.sorted([number]), (a, b) => number[a] === number[b], fewest)
+}
+
+/** Two rows that follow each other in a series, wherever `by` is above zero. */
+function* neighbours({series}: Book, lines: Int32Array, by: (before: number, line: number) => number): Generator<Hit> {
+  for (let place = 1; place < lines.length; place++) {
+    const before = at(lines, place - 1)
+    const line = at(lines, place)
+    const count = series[before] === series[line] ? by(before, line) : 0
+    if (count > 0) yield {lines: [before, line], note: {count}}
+  }
+}
+
+export const gaps: LedgerTest = {
+  kinds: transactions,
+  reads: ['series', 'serial'],
+  defaults: () => ({longest: 100}),
+  unsummed: true,
+  async find(book, {longest}) {
+    const {series, serial} = book
+    const lines = await book.sorted([series, serial])
+    const missing = (a: number, b: number) => at(serial, b) - at(serial, a) - 1
+    const counts = {series: Math.min(lines.length, 1), jumps: 0, missing: 0}
+    for (let place = 1; place < lines.length; place++) {
+      const between = missing(at(lines, place - 1), at(lines, place))
+      if (series[at(lines, place - 1)] !== series[at(lines, place)]) counts.series += 1
+      else if (between > longest) counts.jumps += 1
+      else if (between > 0) counts.missing += between
+    }
+    return {
+      hits: neighbours(book, lines, (a, b) => (missing(a, b) > longest ? 0 : missing(a, b))),
+      said: [
+        {key: 'analysis.remark.missing', values: {missing: counts.missing, series: counts.series}},
+        ...remarkOn('jumps', counts.jumps),
+        ...remarkOn('noSeries', book.count - lines.length),
+      ],
+    }
+  },
+}
+
+export const repeatedNumbers: LedgerTest = {
+  kinds: transactions.filter((kind) => kind !== 'vouchers'),
+  reads: ['number'],
+  find: async (book) => groups(await byNumber(book, 2)),
+}
+
+/** A voucher has a row for each account, so its number is repeated only if it stands on another day too. */
+export const reusedNumbers: LedgerTest = {
+  kinds: ['vouchers'],
+  reads: ['number', 'day'],
+  find: async (book) => groups((await byNumber(book, 2)).filter((lines) => differ(lines, book.day))),
+}
+
+export const outOfOrder: LedgerTest = {
+  kinds: transactions,
+  reads: ['series', 'serial', 'day'],
+  defaults: () => ({days: 7}),
+  unsummed: true,
+  async find(book, {days}) {
+    const {series, serial, day} = book
+    const earlier = (a: number, b: number) => (at(day, a) - at(day, b) > days ? at(day, a) - at(day, b) : 0)
+    return {hits: neighbours(book, await book.sorted([series, serial, day]), earlier)}
+  },
+}
