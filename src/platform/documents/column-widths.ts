@@ -5,33 +5,62 @@
 const marks = /\p{Mn}/gu
 const words = new Intl.Segmenter('th', {granularity: 'word'})
 
+/** Widths in letters, a little over those of Laksaman, which stands in where TH Sarabun New is missing and is wider. */
+const unlikeLetters: [signs: RegExp, width: number][] = [
+  [/[๐-๙]/g, 1.3],
+  [/\d/g, 1.08],
+  [/[,.:]/g, 0.5],
+  [/%/g, 1.9],
+]
+
 /** The width of a text in letters. */
-export const lengthOf = (text: string): number => text.replace(marks, '').length
+export const lengthOf = (text: string): number =>
+  unlikeLetters.reduce(
+    (sum, [signs, width]) => sum + (text.match(signs)?.length ?? 0) * (width - 1),
+    text.replace(marks, '').length,
+  )
 
 /** In letters: a single one is wider than most. */
 const narrowest = 1.5
 
-const longestWord = (text: string): number =>
-  Math.max(0, ...[...words.segment(text)].map(({segment}) => lengthOf(segment)))
+/** With the signs that no line parts from it. Twenty are more than any amount, day or id has. */
+const numbers = /[(-]?[\d๐-๙](?:[\d๐-๙,./:-]{0,18}[\d๐-๙])?[%).,:]{0,2}/g
+
+const widest = (texts: Iterable<string>): number => {
+  let most = 0
+  for (const text of texts) most = Math.max(most, lengthOf(text))
+  return most
+}
+
+/** With half a letter to spare, because some words have only wide ones. */
+const longestWord = (text: string): number => widest([...words.segment(text)].map(({segment}) => segment)) + 0.5
+
+const longestNumber = (texts: readonly string[]): number => widest(texts.flatMap((text) => text.match(numbers) ?? []))
+
+/** In letters: the least in which words can still be read, though broken. */
+const readable = 4
+
+/** In letters: what a table needs so that no number is broken. */
+export const narrowestTable = (columns: Measured['columns']): number =>
+  columns.reduce((sum, texts) => sum + Math.max(narrowest, longestNumber(texts), Math.min(readable, widest(texts))), 0)
 
 /** `figures`: columns whose text must stay on one line. */
 export type Measured = {columns: readonly (readonly string[])[]; figures: readonly boolean[]}
 
 /**
- * Column widths that add up to `width`. Each column gets room for its longest word, and the rest goes to those that
+ * Column widths that add up to `width`. Each column gets room for its longest word or number, and the rest goes to those that
  * need it. All measures share one unit; `letter` is the usual width of a letter, `padding` what a cell adds to its
  * text.
  */
 export function columnWidths({columns, figures}: Measured, width: number, letter: number, padding: number): number[] {
+  const room = (letters: number) => Math.max(narrowest, letters) * letter + padding
   const needs = columns.map((texts, at) => {
     const lines = texts.flatMap((text) => text.split('\n'))
-    const most = Math.max(narrowest, ...lines.map(lengthOf))
+    const number = longestNumber(texts)
     // the first text is the heading, which may wrap
-    const least = Math.max(
-      narrowest,
-      ...lines.map((line, row) => (figures[at] && row > 0 ? lengthOf(line) : longestWord(line))),
-    )
-    return {least: least * letter + padding, most: most * letter + padding}
+    const unbroken = texts.map((text, row) => (figures[at] && row > 0 ? widest(text.split('\n')) : longestWord(text)))
+    const least = unbroken.reduce((most, each) => Math.max(most, each), number)
+    return {number: room(number), least: room(least), most: room(widest(lines))}
   })
   const least = needs.reduce((sum, need) => sum + need.least, 0)
   const most = needs.reduce((sum, need) => sum + need.most, 0)
@@ -46,15 +75,19 @@ export function columnWidths({columns, figures}: Measured, width: number, letter
   return whole.with(last, width - whole.slice(0, last).reduce((sum, each) => sum + each, 0))
 }
 
-/** When there is not enough room for every longest word, the widest columns are narrowed until all fit. */
-function squeezed(needs: readonly {least: number}[], width: number): number[] {
-  let left = width
-  let share = 0
-  const narrowFirst = needs.map(({least}) => least).sort((a, b) => a - b)
-  for (const [at, least] of narrowFirst.entries()) {
-    share = left / (needs.length - at)
-    if (least > share) break
-    left -= least
+/**
+ * When there is not enough room for every longest word, the widest columns are narrowed until all fit, but none below
+ * its numbers.
+ */
+function squeezed(needs: readonly {number: number; least: number}[], width: number): number[] {
+  const sum = (widths: number[]) => widths.reduce((all, each) => all + each, 0)
+  const upTo = (most: number) => needs.map(({number, least}) => Math.max(number, Math.min(least, most)))
+  if (sum(upTo(0)) > width) return needs.map(() => width / needs.length)
+  let [fits, over] = [0, width]
+  while (over - fits > 0.01) {
+    const middle = (fits + over) / 2
+    if (sum(upTo(middle)) > width) over = middle
+    else fits = middle
   }
-  return needs.map(({least}) => Math.min(least, share))
+  return upTo(fits)
 }

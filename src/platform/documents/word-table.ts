@@ -1,80 +1,61 @@
-// Turns tables into Word's: with lines around the cells, or without lines to place things beside each other.
-import {
-  AlignmentType,
-  BorderStyle,
-  LineRuleType,
-  Paragraph,
-  Table,
-  TableBorders,
-  TableCell,
-  TableLayoutType,
-  TableRow,
-  WidthType,
-} from 'docx'
-import {columnWidths} from './column-widths.ts'
-import {elementsIn, hasClass, type PaperElement, textOf} from './elements.ts'
-import {size as sizes} from './page-setup.ts'
+// Lays out tables for Word: with lines around the cells, or without lines to place things beside each other.
+import {AlignmentType} from 'docx'
+import {columnWidths, lengthOf, narrowestTable} from './column-widths.ts'
+import {elementsIn, hasClass, type PaperElement, type PaperNode} from './elements.ts'
+import {cm, size as sizes} from './page-setup.ts'
+import {type Block, cellPadding} from './word-flow.ts'
 import {linesOf, type Manner} from './word-runs.ts'
 
-export type Block = Paragraph | Table
-
 type BlocksOf = (nodes: readonly PaperElement[], place: {width: number; manner: Manner}) => Block[]
-
-const padding = 80
-const thin = {style: BorderStyle.SINGLE, size: 4, color: '000000'}
-const lines = {top: thin, bottom: thin, left: thin, right: thin}
 
 /** The width of a bold Thai letter for a font size: half points in, twentieths of a point out. */
 export const letterOf = (size: number): number => size * 10 * 0.55
 
-/** Word requires a paragraph after a table; this one takes up six points. */
-export const narrowGap = () => new Paragraph({spacing: {after: 0, line: 120, lineRule: LineRuleType.EXACT}})
+/** A row that is higher may go on overleaf: this is nearly all of a page that lies on its side. */
+const highestWhole = cm(16)
 
-/** A table whose head is repeated on every page and whose rows are never split by a page break. */
+const lineOf = (size: number): number => size * 10 * 1.6
+
+/** The text of a cell with the line ends that its elements make. */
+function linesIn(node: PaperNode): string {
+  if (typeof node === 'string') return node
+  const isLine = node.tag === 'p' || node.tag === 'br' || hasClass(node, 'under')
+  return (isLine ? '\n' : '') + node.children.map(linesIn).join('')
+}
+
+/** A table whose head is repeated on every page. It is set smaller where its numbers would not fit otherwise. */
 export function tableOf(node: PaperElement, width: number, blocksOf: BlocksOf): Block[] {
-  const size = hasClass(node, 'schedule-sheet') ? sizes.dense : sizes.table
-  const rows = elementsIn(node).flatMap((part) => elementsIn(part).map((row) => ({head: part.tag === 'thead', row})))
-  const cells = rows.map(({row}) => elementsIn(row))
-  const columns = (cells[0] ?? []).map((_, at) => cells.map((row) => row[at]))
-  const widths = columnWidths(
-    {
-      columns: columns.map((column) => column.map((cell) => (cell ? textOf(cell).trim() : ''))),
-      figures: columns.map((column) => column.slice(1).some((cell) => cell !== undefined && hasClass(cell, 'number'))),
-    },
-    width,
-    letterOf(size),
-    2 * padding,
+  const rows = elementsIn(node).flatMap((part) =>
+    elementsIn(part).map((row) => {
+      const cells = elementsIn(row)
+      return {head: part.tag === 'thead', cells, texts: cells.map((cell) => linesIn(cell).trim())}
+    }),
   )
-  const table = new Table({
-    width: {size: width, type: WidthType.DXA},
-    columnWidths: widths,
-    layout: TableLayoutType.FIXED,
-    margins: {left: padding, right: padding},
-    rows: rows.map(
-      ({head, row}) =>
-        new TableRow({
-          tableHeader: head,
-          cantSplit: true,
-          children: elementsIn(row).map((cell, at) => cellOf(cell, {head, size, width: widths[at] ?? 0, blocksOf})),
-        }),
-    ),
-  })
-  return [table, narrowGap()]
+  const columns = (rows[0]?.cells ?? []).map((_, at) => rows.map(({texts}) => texts[at] ?? ''))
+  const figures = columns.map((_, at) => rows.slice(1).some(({cells}) => hasClass(cells[at] ?? '', 'number')))
+  const fitting = (width - columns.length * 2 * cellPadding) / narrowestTable(columns) / letterOf(1)
+  const usual = hasClass(node, 'schedule-sheet') ? sizes.dense : sizes.table
+  const size = Math.max(sizes.smallest, Math.min(usual, Math.floor(fitting)))
+  const widths = columnWidths({columns, figures}, width, letterOf(size), 2 * cellPadding)
+  const linesTaken = (text: string, at: number) =>
+    text.split('\n').length + (lengthOf(text) * letterOf(size)) / (widths[at] ?? width)
+  const laidOut = rows.map(({head, cells, texts}) => ({
+    head,
+    splits: !head && texts.some((text, at) => linesTaken(text, at) * lineOf(size) > highestWhole),
+    cells: cells.map((cell, at) => cellOf(cell, {head, size, width: widths[at] ?? 0, blocksOf})),
+  }))
+  return [{grid: {widths, rows: laidOut, lined: true}}]
 }
 
 type Cell = {head: boolean; size: number; width: number; blocksOf: BlocksOf}
 
-function cellOf(cell: PaperElement, {head, size, width, blocksOf}: Cell): TableCell {
+function cellOf(cell: PaperElement, {head, size, width, blocksOf}: Cell): Block[] {
   const manner: Manner = {size, bold: cell.tag === 'th', white: 'lines'}
   const alignment = head ? AlignmentType.CENTER : hasClass(cell, 'number') ? AlignmentType.RIGHT : AlignmentType.LEFT
   const parts = elementsIn(cell)
-  return new TableCell({
-    width: {size: width, type: WidthType.DXA},
-    borders: lines,
-    children: parts.some(({tag}) => tag === 'p')
-      ? blocksOf(parts, {width, manner: {...manner, white: 'collapsed'}})
-      : linesOf(cell.children, manner).map((children) => new Paragraph({children, alignment, keepNext: head})),
-  })
+  return parts.some(({tag}) => tag === 'p')
+    ? blocksOf(parts, {width, manner: {...manner, white: 'collapsed'}})
+    : linesOf(cell.children, manner).map((children) => ({paragraph: {children, alignment}}))
 }
 
 /**
@@ -94,27 +75,11 @@ export function besideEachOther(
     {length: count},
     (_, at) => first[at] ?? Math.floor((width - taken) / (count - first.length)),
   )
-  const rows = Array.from({length: Math.ceil(things.length / count)}, (_, at) =>
-    things.slice(at * count, (at + 1) * count),
-  )
-  const table = new Table({
-    width: {size: width, type: WidthType.DXA},
-    columnWidths: widths,
-    layout: TableLayoutType.FIXED,
-    borders: TableBorders.NONE,
-    rows: rows.map(
-      (row) =>
-        new TableRow({
-          cantSplit: true,
-          children: widths.map((each, at) => {
-            const thing = row[at]
-            return new TableCell({
-              width: {size: each, type: WidthType.DXA},
-              children: thing ? draw(thing, each) : [new Paragraph({})],
-            })
-          }),
-        }),
-    ),
-  })
-  return [table, narrowGap()]
+  const rows = Array.from({length: Math.ceil(things.length / count)}, (_, row) => ({
+    cells: widths.map((each, at) => {
+      const thing = things[row * count + at]
+      return thing ? draw(thing, each) : [{paragraph: {}}]
+    }),
+  }))
+  return [{grid: {widths, rows, lined: false}}]
 }

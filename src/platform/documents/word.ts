@@ -15,6 +15,7 @@ import {
 import {elementsIn, hasClass, type PaperElement} from './elements.ts'
 import {a4, cm, lying, lyingWidth, size as sizes, typeface, upright, uprightWidth} from './page-setup.ts'
 import {blocksOf} from './word-blocks.ts'
+import {flowOf} from './word-flow.ts'
 import {font} from './word-runs.ts'
 
 /** @throws Error when the paper holds an element that is not allowed, or not allowed where it stands */
@@ -33,7 +34,7 @@ export async function wordFile(main: PaperElement, title: string): Promise<Buffe
           {reference: 'ul', levels: [level(LevelFormat.BULLET, '-')]},
         ],
       },
-      sections: sectionsOf(main).map((section, at) => sectionOf(section, at === 0, thai)),
+      sections: sectionsOf(main).map((section, at, {length}) => sectionOf(section, at === 0, at === length - 1, thai)),
     }),
   )
 }
@@ -75,7 +76,7 @@ function sectionsOf(main: PaperElement): Section[] {
   return sections
 }
 
-function sectionOf({wide, parts}: Section, first: boolean, thai: boolean): ISectionOptions {
+function sectionOf({wide, parts}: Section, first: boolean, last: boolean, thai: boolean): ISectionOptions {
   const number = new TextRun({...run, children: ['- ', PageNumber.CURRENT, ' -']})
   return {
     properties: {
@@ -90,6 +91,10 @@ function sectionOf({wide, parts}: Section, first: boolean, thai: boolean): ISect
       default: new Header({children: [new Paragraph({alignment: AlignmentType.CENTER, children: [number]})]}),
       first: new Header({children: [new Paragraph({})]}),
     },
-    children: blocksOf(parts, {width: wide ? lyingWidth : uprightWidth, manner: {size: sizes.text}}),
+    // an empty paragraph ends every section but the last, and alone would make a blank page
+    children: flowOf(
+      blocksOf(parts, {width: wide ? lyingWidth : uprightWidth, manner: {size: sizes.text}}),
+      last ? 0 : 1,
+    ),
   }
 }

@@ -1,5 +1,7 @@
 import {console as consoleActor} from '../access/actor.ts'
+import {clockOn} from '../clock.ts'
 import type {Parts} from '../slice.ts'
+import {addYears} from '../thai/day.ts'
 import {inWork} from '../work.ts'
 import {changeSetting} from './setting.actions.ts'
 
@@ -10,5 +12,7 @@ export async function demo(parts: Parts): Promise<void> {
   const actor = consoleActor('demo')
   const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
   const name = {...settled, value: 'สำนักงานจังหวัดมุกดาหาร', reason: 'ชื่อเต็มของสำนักงาน'}
-  await inWork(parts, caller, (work) => changeSetting(work, 'office.name', name))
+  // before the oldest of the example's papers, which bear it
+  const then = {...parts, clock: clockOn(addYears(parts.clock.today(), -10))}
+  await inWork(then, caller, (work) => changeSetting(work, 'office.name', name))
 }

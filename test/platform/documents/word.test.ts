@@ -60,3 +60,10 @@ test('the print page has the margins of the Word file', (t) => {
   t.true(css.includes(`margin-block: ${millimetres(lying.top)};`))
   t.true(css.includes(`margin-inline: ${millimetres(lying.left)};`))
 })
+
+test('a row stays on one page, unless it is so long that Word would cut it off', async (t) => {
+  const whole = async (text: string) =>
+    /<w:cantSplit\/>/.test(await written(`<table><tbody><tr><td>${text}</td></tr></tbody></table>`))
+  t.true(await whole('ข้อสังเกต '.repeat(20)))
+  t.false(await whole('ข้อสังเกต '.repeat(800)))
+})

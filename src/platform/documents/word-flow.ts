@@ -1,0 +1,91 @@
+// Makes Word's paragraphs and tables of blocks, and says which of them a page break must not part.
+import {
+  BorderStyle,
+  type IParagraphOptions,
+  LineRuleType,
+  Paragraph,
+  Table,
+  TableBorders,
+  TableCell,
+  TableLayoutType,
+  TableRow,
+  WidthType,
+} from 'docx'
+
+/** `splits`: so long that it may go on overleaf; Word cuts off a row that neither fits a page nor may be split. */
+export type Row = {cells: Block[][]; head?: boolean; splits?: boolean}
+
+export type Grid = {widths: number[]; rows: Row[]; lined: boolean}
+
+/** `clings`: never begins a page, like a signature, but takes the end of the text with it. */
+export type Block = ({paragraph: IParagraphOptions} | {grid: Grid}) & {clings?: boolean}
+
+export const clinging = ([first, ...rest]: Block[]): Block[] => (first ? [{...first, clings: true}, ...rest] : [])
+
+/** Paragraphs or rows: the closing words, and something that they close. */
+const takenAlong = 2
+
+export const cellPadding = 80
+
+const thin = {style: BorderStyle.SINGLE, size: 4, color: '000000'}
+const lines = {top: thin, bottom: thin, left: thin, right: thin}
+
+/** Word requires a paragraph after a table; this one takes up six points. */
+export const narrowGap = {spacing: {after: 0, line: 120, lineRule: LineRuleType.EXACT}}
+
+/** The same where nothing follows it: one point, and hidden. */
+const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run: {vanish: true, size: 2}}
+
+/** LibreOffice keeps no table of one row with the next paragraph, so what clings to signatures becomes a row of theirs. */
+function withClingingRows(blocks: readonly Block[]): Block[] {
+  const joined: Block[] = []
+  for (const block of blocks) {
+    const last = joined.at(-1)
+    if (block.clings && 'paragraph' in block && last && 'grid' in last && !last.grid.lined)
+      joined[joined.length - 1] = {...last, grid: {...last.grid, rows: [...last.grid.rows, {cells: [[block]]}]}}
+    else joined.push(block)
+  }
+  return joined
+}
+
+/** `kept`: how many paragraphs or rows at the end stay with what follows them. */
+export function flowOf(blocks: readonly Block[], kept = 0): (Paragraph | Table)[] {
+  const made: (Paragraph | Table)[] = []
+  let left = kept
+  for (const block of withClingingRows(blocks).toReversed()) {
+    const keep = left > 0 && {keepNext: true}
+    if ('paragraph' in block) made.push(new Paragraph({widowControl: true, ...block.paragraph, ...keep}))
+    else {
+      // the last row stays with the gap, which alone would make a blank page
+      const rows = block.clings ? block.grid.rows.length : Math.max(1, left)
+      made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), tableOf(block.grid, rows))
+    }
+    left = block.clings ? takenAlong : left - ('grid' in block ? block.grid.rows.length : 1)
+  }
+  return made.reverse()
+}
+
+function tableOf({widths, rows, lined}: Grid, kept: number): Table {
+  const width = {size: widths.reduce((sum, each) => sum + each, 0), type: WidthType.DXA}
+  const across = {width, columnSpan: widths.length}
+  const rowOf = ({cells, head = false, splits = false}: Row, at: number) =>
+    new TableRow({
+      tableHeader: head,
+      cantSplit: !splits,
+      children: cells.map(
+        (blocks, column) =>
+          new TableCell({
+            ...(cells.length === 1 && !lined ? across : {width: {size: widths[column] ?? 0, type: WidthType.DXA}}),
+            ...(lined && {borders: lines}),
+            children: flowOf(blocks, head || (at >= rows.length - kept && !splits) ? blocks.length : 0),
+          }),
+      ),
+    })
+  return new Table({
+    width,
+    columnWidths: widths,
+    layout: TableLayoutType.FIXED,
+    ...(lined ? {margins: {left: cellPadding, right: cellPadding}} : {borders: TableBorders.NONE}),
+    rows: rows.map(rowOf),
+  })
+}

@@ -1,0 +1,30 @@
+import {execFileSync} from 'node:child_process'
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {thaiDigits} from '../../src/platform/thai/digits.ts'
+import {installed} from '../support/installed.ts'
+import {isBare, longPapers, numberedPaper, numbersIn} from '../support/long-papers.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+
+const onPaper = installed('pdftotext') || process.env.CI === 'true' ? test.serial : test.serial.skip
+
+/** The text of each page that the browser prints of a sheet with this inside. */
+async function printed(page: Page, inside: string): Promise<string[]> {
+  await page.evaluate(`document.querySelector('main').innerHTML = ${JSON.stringify(inside)}; document.fonts.ready`)
+  const input = await page.pdf({preferCSSPageSize: true})
+  return execFileSync('pdftotext', ['-raw', '-', '-'], {input}).toString().split('\f').slice(0, -1)
+}
+
+onPaper('no printed page is blank or bears only a signature, and no number is broken', async (t) => {
+  t.timeout(240_000)
+  const page = await house().as('chief-auditor')
+  await page.goto('/audit/risk/print')
+  const bare: string[] = []
+  for (const {name, inside} of longPapers([21, 47])) if ((await printed(page, inside)).some(isBare)) bare.push(name)
+  t.is((await printed(page, '<h2 class="paper-heading">ข้อตรวจพบ</h2><p>สั้น</p>')).length, 1, 'begins with a heading')
+  t.deepEqual(bare, [])
+  const thai = thaiDigits(numberedPaper)
+  t.deepEqual(numbersIn((await printed(page, thai)).join('\n')), numbersIn(thai.replace(/<[^>]*>/g, ' ')))
+})

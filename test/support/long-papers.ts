@@ -1,0 +1,59 @@
+// Papers of every length, so that each kind of ending falls on the edge of a page in some of them.
+const words = 'หน่วยรับตรวจเบิกจ่ายเงินตามระเบียบ'
+
+const signature = (post: string) => `<div class="sign-line"><p>(นายสมชาย ใจดี)</p><p>${post}</p></div>`
+const text = (said: string) => `<p class="paper-text">${said}</p>`
+const table = (head: string[], rows: string[][]) =>
+  `<div class="paper-table"><table><thead><tr>${head.map((each) => `<th>${each}</th>`).join('')}</tr></thead><tbody>${rows
+    .map((row) => `<tr>${row.map((each) => `<td>${each}</td>`).join('')}</tr>`)
+    .join('')}</tbody></table></div>`
+
+/** Stands in the text before the closing words. */
+export const lastWords = 'END'
+
+const rows = table(
+  ['ลำดับ', 'รายการ'],
+  [words, words, lastWords].map((each) => ['ก', each]),
+)
+
+/** What stands in the text, and what follows it. */
+const endings: Record<string, [string, string]> = {
+  report: [text(lastWords) + text('จึงเรียนมาเพื่อโปรดทราบ'), signature('หัวหน้าหน่วย')],
+  'secret minutes': [
+    text(lastWords) + text('เลิกประชุม'),
+    `<div class="sign-lines">${signature('ผู้จด') + signature('ผู้ตรวจ')}</div><p class="sign-sample">ลับ</p>`,
+  ],
+  'report that ends with one row': [
+    `<h2 class="paper-heading">เรื่องอื่น</h2>${table(['รายการ'], [[lastWords]])}${text('จึงเรียนมาเพื่อโปรดทราบ')}`,
+    signature('หัวหน้าหน่วย'),
+  ],
+  'signed table': [rows + text(''), signature('ผู้พิมพ์')],
+  table: [rows + text(''), ''],
+  'table before an annex': [rows, `<div class="page-break"></div>${text(lastWords)}`],
+  'signature before a wide annex': [text(lastWords), `${signature('ผู้ทำ')}<div class="sheet-wide">${rows}</div>`],
+}
+
+/** The inside of a sheet for each ending, after each of these numbers of lines. */
+export const longPapers = (lengths: readonly number[]) =>
+  Object.entries(endings).flatMap(([name, [within, after]]) =>
+    lengths.map((length) => ({
+      name: `${name} after ${length} lines`,
+      inside: `<article class="paper">${`<p>${words}</p>`.repeat(length)}${within}</article>${after}`,
+    })),
+  )
+
+/** Whether a page has nothing of the paper's text: it is blank, or has only the closing words or a signature. */
+export const isBare = (page: string): boolean => !page.includes(lastWords) && !/ระเบ/.test(page)
+
+const numbers = ['1', '2569', '0017.6/412.1', '12,345,678.50', '100%', '12/2569']
+
+/** Numbers in columns that long texts press together, in a table with more and more of them, and at the ends of lines. */
+export const numberedPaper = [
+  ...numbers.map((each) => table(['ที่', 'เรื่อง', 'ปี'], [[each, words.repeat(12), `พ.ศ. ${each}`]])),
+  table([...numbers.map(() => 'จำนวน'), 'เรื่อง', 'หน่วยงาน'], [[...numbers, words.repeat(2), words]]),
+  ...numbers.flatMap((each) => Array.from({length: 12}, (_, at) => text(`${words} ${'และ '.repeat(at)}เป็น${each}บาท`))),
+].join('')
+
+/** The numbers of a text, in order of their digits. One that is broken over two lines comes out as two others. */
+export const numbersIn = (printed: string): string[] =>
+  (printed.replace(/^\s*- [\d๐-๙]+ -/gm, '').match(/[\d๐-๙]+(?:[,./][\d๐-๙]+)*%?/g) ?? []).sort()
