@@ -22,6 +22,7 @@ export async function up(db: AnyDatabase) {
   await addColumn(db, 'finding', 'reply_due_on', day({nullable: true}))
   await createIndex(db, 'finding', 'finding_by_auditable', ['auditable_id'])
   await createIndex(db, 'finding', 'finding_by_reply', ['unit_id', 'reply_due_on'])
+  await createIndex(db, 'finding', 'finding_by_damage', ['unit_id', 'state', 'damage'])
   await createTable(
     db,
     'source_reply',
@@ -63,7 +64,7 @@ export async function up(db: AnyDatabase) {
       outcome: word({nullable: true}),
       amount: money({nullable: true}),
       occurred_on: day({nullable: true}),
-      pay_by: day({nullable: true}),
+      next_due_on: day({nullable: true}),
       persons: text({nullable: true}),
       words: text({nullable: true}),
       withdrawn_reason: text({nullable: true}),

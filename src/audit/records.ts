@@ -18,6 +18,7 @@ import {library} from './programme/procedure-template.store.ts'
 import {requests} from './request/document-request.store.ts'
 import {riskAssessments} from './risk/risk-assessment.store.ts'
 import {teamRecords} from './team/team.record.ts'
+import {tortRecords} from './tort/tort.store.ts'
 import {auditables} from './universe/auditable.store.ts'
 
 export const records: Record<string, RecordKind> = {
@@ -28,6 +29,7 @@ export const records: Record<string, RecordKind> = {
   ...findings.record,
   ...annualReports.record,
   ...followUpRecords,
+  ...tortRecords,
   ...requests.record,
   ...auditables.record,
   ...riskAssessments.record,

@@ -38,6 +38,7 @@ import {scheduleRoutes} from './schedule/schedule.routes.ts'
 import {hoursRoutes} from './schedule/work-hours.routes.ts'
 import {auditorKinRoutes} from './team/auditor-kin.routes.ts'
 import {teamRoutes} from './team/team.routes.ts'
+import {tortRoutes} from './tort/tort.routes.ts'
 import {universeRoutes} from './universe/auditable.routes.ts'
 import {officeDutyRoutes} from './universe/office-duties.routes.ts'
 import {trackRecordRoutes} from './universe/track-record.routes.ts'
@@ -74,6 +75,7 @@ export const routes: DefinePages = (router, parts) => {
   requestRoutes(router, parts)
   boardRoutes(router, parts)
   otherFindingRoutes(router, parts)
+  tortRoutes(router, parts)
   followUpReportRoutes(router, parts)
   followUpRoutes(router, parts)
   auditeeRoutes(router, parts)

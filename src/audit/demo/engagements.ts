@@ -15,6 +15,7 @@ import {presentStories} from './engagement-stories-now.ts'
 import {orderedStories} from './engagement-stories-ordered.ts'
 import {pastStories} from './engagement-stories-past.ts'
 import {library, otherFindings} from './other-findings.ts'
+import {torts} from './torts.ts'
 
 export async function engagements(parts: Parts): Promise<void> {
   const year = fiscalYearOf(parts.clock.today())
@@ -35,6 +36,7 @@ export async function engagements(parts: Parts): Promise<void> {
   for (const {does} of deeds.toSorted((one, other) => (one.on < other.on ? -1 : one.on > other.on ? 1 : 0)))
     await does()
   await otherFindings(parts)
+  await torts(parts)
 }
 
 /** Plays the story as far as it goes. */

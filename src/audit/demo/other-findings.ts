@@ -3,17 +3,21 @@ import type {Parts} from '../../platform/slice.ts'
 import {addDays} from '../../platform/thai/day.ts'
 import {agencies} from '../agencies.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
-import {registerFinding} from '../finding/others/others.actions.ts'
+import {recordReply, registerFinding} from '../finding/others/others.actions.ts'
+import {subjectsSince} from '../finding/others/others.store.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {addTemplate} from '../programme/procedure-template.actions.ts'
 import {actingOn} from './acting.ts'
 import {kits} from './engagement-kits.ts'
+import {textFile} from './text-file.ts'
 
 const found = [
   {
     agency: 'สำนักงานทรัพยากรธรรมชาติและสิ่งแวดล้อมจังหวัดมุกดาหาร',
     source: 'state-audit-office' as const,
     sourceLetter: 'ตผ 0056 มห/88',
+    subject: 'โครงการจัดการขยะต้นทาง',
+    replied: 'มห 0017.6/655',
     ago: 170,
     dueIn: 120,
     severity: 1,
@@ -26,6 +30,8 @@ const found = [
     agency: 'สำนักงานคลังจังหวัดมุกดาหาร',
     source: 'comptroller-general' as const,
     sourceLetter: 'กค 0409.2/5120',
+    subject: null,
+    replied: null,
     ago: 40,
     dueIn: 70,
     severity: 2,
@@ -42,19 +48,33 @@ export async function otherFindings(parts: Parts): Promise<void> {
     const [unit] = await auditUnits(work.db)
     const known = new Map((await agencies(work.db, work.ability)).map(({id, name}) => [name, id]))
     const severities = await severitiesOn(work.db, today)
-    for (const {agency, ago, dueIn, severity, ...said} of found)
-      await registerFinding(work, unit?.id ?? '', {
-        ...said,
-        agencyId: known.get(agency) ?? '',
-        issuedOn: addDays(today, -ago),
-        dueOn: addDays(today, dueIn - ago),
-        severity: severities[severity] ?? '',
-        criteria: null,
-        cause: null,
-        effect: null,
-        owner: null,
-        toReturn: null,
-      })
+    const subjects = await subjectsSince(work.db, work.ability, 0)
+    for (const {agency, subject, replied, ago, dueIn, severity, ...said} of found) {
+      const scan = textFile('หนังสือแจ้งผลการตรวจสอบ.txt', `${said.sourceLetter}\n${said.conditionFound}`)
+      const id = await registerFinding(
+        work,
+        unit?.id ?? '',
+        {
+          auditableId: subjects.find(({name}) => name === subject)?.id ?? null,
+          receivedOn: addDays(today, 3 - ago),
+          replyDueOn: addDays(today, (replied ? 60 : 35) - ago),
+          ...said,
+          agencyId: known.get(agency) ?? '',
+          issuedOn: addDays(today, -ago),
+          dueOn: addDays(today, dueIn - ago),
+          severity: severities[severity] ?? '',
+          criteria: null,
+          cause: null,
+          effect: null,
+          owner: null,
+          toReturn: null,
+        },
+        [scan],
+      )
+      if (replied === null) continue
+      const sent = {letter: replied, sentOn: addDays(today, 55 - ago), nextDueOn: addDays(today, 10)}
+      await recordReply(work, id, {...sent, words: 'แจ้งว่าได้แต่งตั้งคณะกรรมการสอบข้อเท็จจริงแล้ว', also: [], version: 1}, [])
+    }
   })
 }
 

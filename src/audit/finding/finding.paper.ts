@@ -35,7 +35,9 @@ export const findingBlocks = (row: FindingRow): PaperBlock[] => [
 
 /** The sheet of one finding, for the file. */
 export const findingSheet = (row: FindingRow, papers: readonly PaperReference[]): PaperDocument => ({
-  opening: row.engagementTitle ? `การตรวจสอบ: ${row.engagementTitle}` : `ข้อตรวจพบของ${row.source}`,
+  opening: row.engagementTitle
+    ? `การตรวจสอบ: ${row.engagementTitle}`
+    : `ข้อตรวจพบของ${words(`followUp.source.${row.source}`)} ตามหนังสือที่ ${row.sourceLetter}`,
   blocks: [
     {
       kind: 'facts',

@@ -33,7 +33,8 @@ export type StepKind =
 
 /**
  * What the agency or the Ministry of Finance did. `amount` is in satang. `persons` (who may be liable) and `words` are
- * confidential. A step that was recorded by mistake stays, with its `withdrawnReason`, and no longer counts.
+ * confidential. `nextDueOn`: the day its letter sets for what follows. A step that was recorded by mistake stays, with
+ * its `withdrawnReason`, and no longer counts.
  */
 export type TortStepTable = Recorded & {
   id: string
@@ -44,7 +45,7 @@ export type TortStepTable = Recorded & {
   outcome: 'liable' | 'not-liable' | null
   amount: number | null
   occurredOn: string | null
-  payBy: string | null
+  nextDueOn: string | null
   persons: string | null
   words: string | null
   withdrawnReason: string | null

@@ -8,7 +8,7 @@ import {settingLabel} from './setting.page.ts'
 import {isSettingKey} from './setting.ts'
 
 export {holidayCalendar} from './holiday.store.ts'
-export {isSettingSaid, readSetting, saidOf, settingFrom} from './setting.store.ts'
+export {isSettingSaid, readSetting, readSettings, saidOf, settingFrom} from './setting.store.ts'
 export type {SettingKey, SettingValue} from './setting.ts'
 
 export const settings: Slice = {

@@ -26,6 +26,17 @@ export async function readSetting<K extends SettingKey>(db: Reader, key: K, day:
   return settingFrom(key, (await saidOf(db, key, day).executeTakeFirst())?.value)
 }
 
+/** Several settings on a day, in one query. */
+export async function readSettings(db: Reader, keys: readonly SettingKey[], day: Day) {
+  const rows = await inForce(db, day)
+    .select(['settingKey', 'value'])
+    .where('settingKey', 'in', keys)
+    .orderBy('version')
+    .execute()
+  const said = new Map(rows.map(({settingKey, value}) => [settingKey, value]))
+  return <K extends SettingKey>(key: K): SettingValue<K> => settingFrom(key, said.get(key))
+}
+
 /** All rows of one setting or of all, latest first. */
 export const settingRows = (db: Reader, key?: SettingKey): Promise<SettingTable[]> =>
   db

@@ -43,6 +43,18 @@ export const knownSettings = {
     max: 240,
   },
   'audit.distribution.follow-up-report': {kind: 'list', default: ['หน่วยรับตรวจ'], max: 240},
+  // tort liability: none of these was read in the law, so pages show them as the office's own
+  'audit.tort.reportDays': {kind: 'number', default: 7, min: 1, max: 730},
+  'audit.tort.committeeDays': {kind: 'number', default: 15, min: 1, max: 730},
+  'audit.tort.inquiryDays': {kind: 'number', default: 60, min: 1, max: 730},
+  'audit.tort.rulingDays': {kind: 'number', default: 15, min: 1, max: 730},
+  'audit.tort.sendingDays': {kind: 'number', default: 7, min: 1, max: 730},
+  'audit.tort.opinionDays': {kind: 'number', default: 180, min: 1, max: 730},
+  'audit.tort.orderDays': {kind: 'number', default: 15, min: 1, max: 730},
+  'audit.tort.paymentDays': {kind: 'number', default: 30, min: 1, max: 730},
+  'audit.tort.rulingYears': {kind: 'number', default: 2, min: 1, max: 30},
+  'audit.tort.opinionYears': {kind: 'number', default: 1, min: 1, max: 30},
+  'audit.tort.occurredYears': {kind: 'number', default: 10, min: 1, max: 30},
   // no number was found in the law; this is the length of one cycle of assessments
   'quality.independenceYears': {kind: 'number', default: 5, min: 1, max: 20},
 } satisfies Record<string, SettingDefinition>

@@ -7,7 +7,10 @@ import {addDays, type Day} from '../../../platform/thai/day.ts'
 import {openStates} from '../follow-up/follow-up.ts'
 import {soonDays, type What} from './board.ts'
 
-type Cell = {unitId: string; agencyId: string; state: string; total: number} & Record<Exclude<What, 'response'>, number>
+type Cell = {unitId: string; agencyId: string; state: string; total: number} & Record<
+  Exclude<What, 'response' | 'reply'>,
+  number
+>
 
 const {kept, forget} = keptCounts()
 
@@ -32,7 +35,9 @@ const cellsOn = kept(async (db: Reader, today: Day): Promise<Cell[]> => {
 })
 
 /** `answered`: the agency has answered, and nobody has followed up yet. */
-export type FindingCounts = Record<What | 'all' | 'answered', number> & {overdueOf: {agencyId: string; count: number}[]}
+export type FindingCounts = Record<Exclude<What, 'reply'> | 'all' | 'answered', number> & {
+  overdueOf: {agencyId: string; count: number}[]
+}
 
 /**
  * Counts the open findings of these audit units. The result is at most a second old. `overdueOf` is by agency, the

@@ -6,10 +6,13 @@ import {daysBetween} from '../../../platform/thai/day.ts'
 import {grouped} from '../../../platform/thai/digits.ts'
 import {type Agency, agencyOptions} from '../../agencies.ts'
 import type {PageReader} from '../../reader.ts'
+import {tortsAddress} from '../../tort/tort.ts'
 import {findingAddress, findingsAddress, stateBadge} from '../finding.ts'
 import {awaitsVerification, isFollowedUp} from '../follow-up/follow-up.ts'
+import {replyStanding} from '../others/others.ts'
 import {severityBadge} from '../severity.ts'
 import type {FindingCounts} from './board.counts.store.ts'
+import {moneyLine, type Owed, tortLine} from './board.owed.ts'
 import {type BoardRow, boardPageSize} from './board.store.ts'
 import {
   type BoardFilter,
@@ -27,6 +30,10 @@ export type BoardRead = {
   rows: BoardRow[]
   filter: BoardFilter
   counts: FindingCounts
+  owed: Owed
+  replies: {all: number; late: number}
+  /** How many cases of tort liability are open. */
+  torts: number
   onFirst: boolean
   agencies: ReadonlyMap<string, Agency>
   /** The first audit unit for which the reader can register findings of other bodies. */
@@ -42,7 +49,7 @@ const tones = {
   verification: 'attention',
   extension: 'attention',
   closure: 'info',
-} as const satisfies Record<What, string>
+} as const satisfies Record<Exclude<What, 'reply'>, string>
 
 /** The badge of a finding: its state, or what it waits for. */
 export function standingBadge(row: Pick<BoardRow, 'state' | 'doneReportedOn' | 'verifiedOn'>, t: Translate) {
@@ -60,7 +67,7 @@ export function dueWords({state, dueOn}: Pick<BoardRow, 'state' | 'dueOn'>, toda
 
 /** The board of the province's open findings, the most urgent first. */
 export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
-  const {rows, filter, counts, onFirst, agencies, unit, severities} = read
+  const {rows, filter, counts, onFirst, unit} = read
   const shown = rows.slice(0, boardPageSize)
   const last = shown.at(-1)
   const fields = boardFields(filter)
@@ -75,13 +82,7 @@ export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
     title,
     crumbs: [{label: title, href: null}],
     lead: t('followUp.board.lead', {count: counts.all, overdue: counts.overdue}),
-    tiles: whats.map((what) => ({
-      label: t(`followUp.what.${what}`, {days: soonDays}),
-      value: grouped(counts[what]),
-      note: null,
-      href: boardAddress([['what', what]]),
-      tone: counts[what] === 0 ? 'neutral' : tones[what],
-    })),
+    tiles: tilesOf(read, t),
     orders: orders.map((order) => ({
       label: t(`followUp.order.${order}`),
       href: boardAddress(boardFields({...filter, order})),
@@ -90,7 +91,7 @@ export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
     filters: {href: boardAddress(fields, '/filters'), count: Object.keys(chosenOf(filter)).length},
     chips: chipsOf(read, t),
     clear: findingsAddress,
-    items: shown.map((row) => itemOf(row, {agencies, severities}, today, t)),
+    items: shown.map((row) => itemOf(row, read, today, t)),
     next,
     total: narrowed ? null : counts.all,
     pager: {more: next !== null || !onFirst, first: onFirst ? null : boardAddress(fields), next},
@@ -105,18 +106,38 @@ export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
   }
 }
 
-function itemOf(
-  row: BoardRow,
-  {agencies, severities}: Pick<BoardRead, 'agencies' | 'severities'>,
-  today: string,
-  t: Translate,
-) {
+function tilesOf({counts, replies, torts}: BoardRead, t: Translate) {
+  const tile = (label: string, count: number, href: string, tone: string, note: string | null = null) => ({
+    label: t(label, {days: soonDays}),
+    value: grouped(count),
+    note,
+    href,
+    tone: count === 0 ? 'neutral' : tone,
+  })
+  const late = replies.late > 0 ? t('others.board.late', {count: replies.late}) : null
+  return [
+    ...whats.map((what) => {
+      const [label, href] = [`followUp.what.${what}`, boardAddress([['what', what]])]
+      return what === 'reply'
+        ? tile(label, replies.all, href, late ? 'attention' : 'info', late)
+        : tile(label, counts[what], href, tones[what])
+    }),
+    tile('tort.many', torts, tortsAddress, 'info'),
+  ]
+}
+
+function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: string, t: Translate) {
   const due = dueWords(row, today, t)
+  const {reply, tort} = owed(row.id)
   return {
     id: row.id,
     href: findingAddress(row.id),
     title: row.title,
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
+    letter: row.sourceLetter,
+    reply: replyStanding(row, reply, today, t),
+    money: moneyLine(row, t),
+    tort: tort ? tortLine(tort, today, t) : null,
     agency: agencies.get(row.agencyId)?.name ?? '',
     severity: severityBadge(row, severities),
     issuedOn: row.issuedOn,

@@ -7,9 +7,12 @@ import {forbidden} from '../../../platform/refusal.ts'
 import type {Parts, Routes} from '../../../platform/slice.ts'
 import {agencies, agenciesById} from '../../agencies.ts'
 import {readerOf} from '../../reader.ts'
+import {countOpenTorts} from '../../tort/tort.store.ts'
 import {findingsAddress} from '../finding.ts'
+import {countReplies} from '../others/others.store.ts'
 import {severitiesOn} from '../severity.ts'
 import {findingCounts} from './board.counts.store.ts'
+import {owedFor} from './board.owed.ts'
 import {boardFiltersPage, boardPage} from './board.page.ts'
 import {findingsSheet} from './board.sheet.ts'
 import {boardPageSize, listBoard, unitsInspected} from './board.store.ts'
@@ -46,8 +49,12 @@ async function showBoard(ctx: Ctx, parts: Parts): Promise<void> {
   const filter = readBoardFilter(query)
   const from = readCursor(query.after)
   const severities = await severitiesOn(db, reader.today)
+  const rows = await listBoard(db, units, filter, {today: reader.today, from, limit: boardPageSize + 1, severities})
   const read = {
-    rows: await listBoard(db, units, filter, {today: reader.today, from, limit: boardPageSize + 1, severities}),
+    rows,
+    owed: await owedFor(db, reader.ability, rows, reader.today),
+    replies: await countReplies(db, reader.ability, reader.today),
+    torts: await countOpenTorts(db, reader.ability),
     filter,
     counts: await findingCounts(db, units, reader.today),
     onFirst: from === null,

@@ -5,6 +5,7 @@ import {forbidden} from '../../../platform/refusal.ts'
 import type {WrittenCell} from '../../../platform/sheets/write-workbook.ts'
 import {type Agency, agenciesById} from '../../agencies.ts'
 import {severitiesOn} from '../severity.ts'
+import {type Owed, owedFor} from './board.owed.ts'
 import {standingBadge} from './board.page.ts'
 import {type BoardRow, boardToExport, type ExportedFinding, unitsInspected} from './board.store.ts'
 import {boardFields, readBoardFilter} from './board.ts'
@@ -28,6 +29,15 @@ const headings = [
   'toReturn',
   'returned',
   'closedOn',
+  'receivedOn',
+  'replyDueOn',
+  'replyLetter',
+  'replySentOn',
+  'damage',
+  'tortNext',
+  'tortDueOn',
+  'tortRecovered',
+  'tortOutstanding',
 ] as const
 
 /** Reads the rows in batches. @throws Refusal forbidden */
@@ -49,8 +59,8 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
     name: `${t('followUp.board.fileName')} ${today}`,
     sheet: t('followUp.board.sheet'),
     headings: headings.map((name) => t(`followUp.column.${name}`)),
-    widths: [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14],
-    rows: rowsOf(fetch, await agenciesById(db, ability), t),
+    widths: [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18],
+    rows: rowsOf(fetch, (rows) => owedFor(db, ability, rows, today), await agenciesById(db, ability), t),
     count: null,
     told: (count) => ({
       type: 'audit.findings.exported',
@@ -62,16 +72,27 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
   }
 }
 
-async function* rowsOf(fetch: Fetch, agencies: ReadonlyMap<string, Agency>, t: Translate) {
+async function* rowsOf(
+  fetch: Fetch,
+  owedOf: (rows: BoardRow[]) => Promise<Owed>,
+  agencies: ReadonlyMap<string, Agency>,
+  t: Translate,
+) {
   for (let after: ExportedFinding | null = null; ; ) {
     const some: ExportedFinding[] = await fetch(after, stretch)
-    for (const row of some) yield cellsOf(row, agencies, t)
+    const owed = await owedOf(some)
+    for (const row of some) yield cellsOf(row, owed(row.id), agencies, t)
     after = some.at(-1) ?? null
     if (some.length < stretch) return
   }
 }
 
-function cellsOf(row: ExportedFinding, agencies: ReadonlyMap<string, Agency>, t: Translate): WrittenCell[] {
+function cellsOf(
+  row: ExportedFinding,
+  {reply, tort}: ReturnType<Owed>,
+  agencies: ReadonlyMap<string, Agency>,
+  t: Translate,
+): WrittenCell[] {
   const day = (value: string | null): WrittenCell => (value === null ? null : {date: value})
   const money = (value: number | null): WrittenCell => (value === null ? null : value / 100)
   return [
@@ -89,5 +110,14 @@ function cellsOf(row: ExportedFinding, agencies: ReadonlyMap<string, Agency>, t:
     money(row.toReturn),
     money(row.returned),
     day(row.closedOn),
+    day(row.receivedOn),
+    day(row.replyDueOn),
+    reply?.letter ?? null,
+    day(reply?.sentOn ?? null),
+    money(row.damage),
+    tort ? t(tort.next === null ? 'tort.state.closed' : `tort.next.${tort.next}`) : null,
+    day(tort?.due?.on ?? null),
+    money(tort?.recovered ?? null),
+    money(tort?.outstanding ?? null),
   ]
 }

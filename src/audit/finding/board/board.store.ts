@@ -8,7 +8,7 @@ import {addDays, type Day} from '../../../platform/thai/day.ts'
 import {ownAuditUnits} from '../../own-unit.ts'
 import {openStates} from '../follow-up/follow-up.ts'
 import type {FindingTable} from '../tables.ts'
-import {type BoardFilter, type BoardPlace, type Order, soonDays, type What} from './board.ts'
+import {type BoardFilter, type BoardPlace, boardStates, type Order, soonDays, type What} from './board.ts'
 
 export const boardPageSize = 50
 
@@ -27,14 +27,17 @@ const shown = {
   doneReportedOn: 'done_reported_on',
   extensionAskedOn: 'extension_asked_on',
   verifiedOn: 'verified_on',
+  sourceLetter: 'source_letter',
+  replyDueOn: 'reply_due_on',
+  damage: 'damage',
+  toReturn: 'to_return',
+  returned: 'returned',
 } as const
 const all = {
   ...shown,
-  sourceLetter: 'source_letter',
+  receivedOn: 'received_on',
   respondedOn: 'responded_on',
   lastFollowedUpOn: 'last_followed_up_on',
-  toReturn: 'to_return',
-  returned: 'returned',
 } as const
 
 type Columns = Readonly<Partial<Record<keyof FindingTable, string>>>
@@ -45,7 +48,7 @@ type RowOf<C> = Pick<FindingTable, keyof C & keyof FindingTable> & {place: numbe
 export type BoardRow = RowOf<typeof shown>
 export type ExportedFinding = RowOf<typeof all>
 
-const numbers = ['place', 'percent', 'toReturn', 'returned'] as const
+const numbers = ['place', 'percent', 'damage', 'toReturn', 'returned'] as const
 
 /** The audit units whose findings the reader oversees. */
 export const unitsInspected = async (db: Reader, ability: Ability): Promise<string[]> =>
@@ -60,6 +63,7 @@ const asks: Record<What, (today: Day) => Piece> = {
   verification: () => ({text: 'done_reported_on is not null and verified_on is null', values: []}),
   extension: () => ({text: 'extension_asked_on is not null', values: []}),
   closure: () => ({text: 'verified_on is not null', values: []}),
+  reply: () => ({text: "reply_due_on > ''", values: []}),
 }
 
 const orderedBy = {due: 'due_on', severity: 'due_on', age: 'issued_on'} as const satisfies Record<Order, string>
@@ -77,8 +81,13 @@ function indexOf({agency, severity, order}: BoardFilter): string {
  */
 type Grade = {severity: string | null; rank: number; between?: {above?: string | undefined; below?: string | undefined}}
 
-const gradeIndex = (db: Reader, filter: BoardFilter, {severity, between}: Grade): string =>
-  byIndex(db, filter.agency === undefined && (severity !== null || between) ? 'finding_by_severity' : indexOf(filter))
+const gradeIndex = (db: Reader, filter: BoardFilter, {severity, between}: Grade): string => {
+  if (filter.what === 'reply') return byIndex(db, 'finding_by_reply')
+  return byIndex(
+    db,
+    filter.agency === undefined && (severity !== null || between) ? 'finding_by_severity' : indexOf(filter),
+  )
+}
 
 /** In the order of the office's list. Grades it used in earlier years come last. */
 function gradesOf({order, severity}: BoardFilter, severities: readonly string[]): Grade[] {
@@ -149,7 +158,9 @@ async function walks<R extends BoardRow>(
   filter: BoardFilter,
   {columns, severities, ...asked}: Asked & {columns: Columns},
 ): Promise<R[]> {
-  const states = filter.state ? [filter.state] : openStates
+  // a reply can be owed for a finding that is closed
+  const usual = filter.what === 'reply' ? boardStates : openStates
+  const states = filter.state ? [filter.state] : usual
   const grades = gradesOf(filter, severities).filter(({rank}) => asked.from === null || rank >= asked.from.rank)
   const pieces = units.flatMap((unitId) =>
     states.flatMap((state) => grades.map((grade) => walkOf(db, filter, {unitId, state, grade}, asked))),
@@ -158,7 +169,7 @@ async function walks<R extends BoardRow>(
   const merged = pieces.map(({text}, at) => `select * from (${text}) as walk${at}`).join(' union all ')
   const {limit} = asked
   const day = filter.order === 'age' ? 'issuedOn' : 'dueOn'
-  const query = keptTextsQuery(`board|${isServer(db)}|${'toReturn' in columns}|${merged}`, () => {
+  const query = keptTextsQuery(`board|${isServer(db)}|${'respondedOn' in columns}|${merged}`, () => {
     const names = Object.entries(columns).map(([name, column]) => [name, `finding.${column}`])
     const selected = {
       ...Object.fromEntries(names),

@@ -7,6 +7,7 @@ import {agencyCounts} from '../../auditee/notice.store.ts'
 import {noticesAddress} from '../../auditee/notice.ts'
 import {countOwed, longestOwed} from '../../request/document-request.store.ts'
 import {requestsAddress} from '../../request/document-request.ts'
+import {countReplies} from '../others/others.store.ts'
 import {findingCounts} from './board.counts.store.ts'
 import {unitsInspected} from './board.store.ts'
 import {type BoardFilter, boardAddress, boardFields} from './board.ts'
@@ -45,8 +46,9 @@ const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
   const units = await unitsInspected(db, ability)
   if (units.length === 0) return []
   const today = clock.today()
-  const [counts, late, first] = await Promise.all([
+  const [counts, replies, late, first] = await Promise.all([
     findingCounts(db, units, today),
+    countReplies(db, ability, today),
     countOwed(db, ability, 'ask', today),
     longestOwed(db, ability, today),
   ])
@@ -54,11 +56,12 @@ const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
   const works = units.some((unitId) => can(ability, 'follow-up', 'Finding', {unitId}))
   if (!works) {
     const agencies = await agenciesById(db, ability)
-    return counts.overdueOf.slice(0, mostAgencies).flatMap(({agencyId, count}) =>
+    const overdue = counts.overdueOf.slice(0, mostAgencies).flatMap(({agencyId, count}) =>
       counted('followUp.tile.overdueOf', count, board({what: 'overdue', agency: agencyId}), 'due', {
         agency: agencies.get(agencyId)?.name ?? '',
       }),
     )
+    return [...counted('others.tile.late', replies.late, board({what: 'reply'}), 'due'), ...overdue]
   }
   return [
     ...counted('followUp.tile.verification', counts.verification, board({what: 'verification'}), 'due'),

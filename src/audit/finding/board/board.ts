@@ -5,7 +5,7 @@ import {findingsAddress} from '../finding.ts'
 import {openStates} from '../follow-up/follow-up.ts'
 
 /** What a tile counts. Words `followUp.what.<what>`. */
-export const whats = ['overdue', 'soon', 'response', 'verification', 'extension', 'closure'] as const
+export const whats = ['overdue', 'soon', 'response', 'verification', 'extension', 'closure', 'reply'] as const
 export type What = (typeof whats)[number]
 
 export const orders = ['due', 'age', 'severity'] as const

@@ -4,11 +4,12 @@ import type {Day} from '../../../platform/thai/day.ts'
 import type {Work} from '../../../platform/work.ts'
 import {type Attached, attachAll} from '../../attachments.ts'
 import {engagements} from '../../engagement/engagement.store.ts'
+import {keepInSight} from '../../tort/tort.actions.ts'
+import {barsOf} from '../bars.ts'
 import {editionsOf} from '../edition/edition.store.ts'
 import {isWaiting} from '../edition/edition.ts'
 import {findings, lockedFindingsOf} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
-import {barsOf} from './bars.ts'
 import {type FindingRow, findingFor, followUps, hasEvidence} from './follow-up.store.ts'
 import {
   agencyFinding,
@@ -180,6 +181,7 @@ export async function closeFinding(work: Work, id: string, {words, version}: Sai
     extensionAskedOn: null,
   }
   await keepFollowUp(work, finding, 'closed', {onDay: work.today, words}, closed)
+  await keepInSight(work, finding)
 }
 
 /**

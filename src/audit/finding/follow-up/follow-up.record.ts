@@ -6,6 +6,8 @@ import {answerFiles} from '../answer/answer.ts'
 import {inspectedEditionIds} from '../edition/edition.store.ts'
 import {editionAddress, editionSubject} from '../edition/edition.ts'
 import {findings} from '../finding.store.ts'
+import {replyIds} from '../others/others.store.ts'
+import {replyFiles} from '../others/others.ts'
 import {answeredFindingIds, followUpIds} from './follow-up.store.ts'
 import {agencyFiles, agencyFinding, auditorFiles} from './follow-up.ts'
 
@@ -35,6 +37,10 @@ export const followUpRecords: Record<string, RecordKind> = {
     readable: (db, ability) =>
       canSome(ability, 'read', 'Finding') ? followUpIds(db, ability, 'read', ['progress', 'extension-asked']) : null,
     confidential: true,
+  },
+  [replyFiles]: {
+    label: 'others.reply.record',
+    readable: (db, ability) => (canSome(ability, 'inspect', 'Finding') ? replyIds(db, ability) : null),
   },
   [auditorFiles]: {
     label: 'followUp.record.auditor',

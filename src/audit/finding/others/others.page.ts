@@ -1,3 +1,4 @@
+import {acceptedFiles} from '../../../platform/files/index.ts'
 import type {FieldDefinition, Option} from '../../../platform/http/form.ts'
 import {formPage} from '../../../platform/http/form-page.ts'
 import type {Given} from '../../../platform/http/form-route.ts'
@@ -6,15 +7,39 @@ import type {PageReader} from '../../reader.ts'
 import {numeric, theirsOf, valuesOf} from '../draft/draft.page.ts'
 import {findingAddress, findingsAddress} from '../finding.ts'
 import type {FindingTable} from '../tables.ts'
-import {otherSources} from './others.ts'
+import {otherSources, othersAddress} from './others.ts'
 
-export const othersAddress = `${findingsAddress}/others`
+export type OtherFindingChoices = {agencies: Option[]; subjects: Option[]; severities: readonly string[]}
 
-export type OtherFindingChoices = {agencies: Option[]; severities: readonly string[]}
+export const scanField: FieldDefinition = {
+  name: 'files',
+  kind: 'file',
+  label: 'others.scan',
+  help: 'others.scanHelp',
+  optional: true,
+  multiple: true,
+  accept: acceptedFiles(),
+}
+
+const letterValues = (row: FindingTable) => ({
+  source: row.source,
+  sourceLetter: row.sourceLetter ?? '',
+  issuedOn: numeric(row.issuedOn),
+  receivedOn: numeric(row.receivedOn),
+  replyDueOn: numeric(row.replyDueOn),
+  agencyId: row.agencyId,
+  auditableId: row.auditableId ?? '',
+})
 
 const board = (t: Translate) => ({label: t('followUp.board.title'), href: findingsAddress})
 
-export const newOtherFindingPage = (choices: OtherFindingChoices, given: Given, t: Translate) =>
+/** `before`: a finding of the same letter, which need not be typed again. */
+export const newOtherFindingPage = (
+  choices: OtherFindingChoices,
+  before: FindingTable | undefined,
+  given: Given,
+  t: Translate,
+) =>
   formPage(
     {
       title: t('followUp.otherForm.title'),
@@ -24,9 +49,10 @@ export const newOtherFindingPage = (choices: OtherFindingChoices, given: Given, 
       action: othersAddress,
       back: findingsAddress,
     },
-    fieldsOf(choices, t),
+    fieldsOf(choices, t, [scanField]),
     given,
     t,
+    before ? letterValues(before) : {},
   )
 
 /**
@@ -52,12 +78,7 @@ export function correctionPage(row: FindingTable, choices: OtherFindingChoices, 
       [...fieldsOf({...choices, severities}, t), reason],
       given,
       t,
-      {
-        ...valuesOf(row, []),
-        source: row.source,
-        sourceLetter: row.sourceLetter ?? '',
-        issuedOn: numeric(row.issuedOn),
-      },
+      {...valuesOf(row, []), ...letterValues(row)},
     ),
     theirs: theirsOf(given, lang, t),
   }
@@ -71,7 +92,11 @@ const long = (name: string, optional = true): FieldDefinition => ({
   ...(optional ? {optional} : {}),
 })
 
-const fieldsOf = ({agencies, severities}: OtherFindingChoices, t: Translate): FieldDefinition[] => [
+const fieldsOf = (
+  {agencies, subjects, severities}: OtherFindingChoices,
+  t: Translate,
+  scan: FieldDefinition[] = [],
+): FieldDefinition[] => [
   {
     name: 'source',
     kind: 'select',
@@ -80,7 +105,18 @@ const fieldsOf = ({agencies, severities}: OtherFindingChoices, t: Translate): Fi
   },
   {name: 'sourceLetter', kind: 'text', label: 'followUp.otherForm.letter', max: 120},
   {name: 'issuedOn', kind: 'date', label: 'followUp.otherForm.issuedOn'},
+  {name: 'receivedOn', kind: 'date', label: 'finding.field.receivedOn', optional: true},
+  {name: 'replyDueOn', kind: 'date', label: 'finding.field.replyDueOn', help: 'others.replyDueHelp', optional: true},
+  ...scan,
   {name: 'agencyId', kind: 'select', label: 'audit.agency', options: agencies},
+  {
+    name: 'auditableId',
+    kind: 'select',
+    label: 'finding.field.auditableId',
+    help: 'others.subjectHelp',
+    optional: true,
+    options: subjects,
+  },
   {name: 'title', kind: 'text', label: 'followUp.column.title', max: 240},
   long('conditionFound', false),
   long('criteria'),
@@ -95,6 +131,6 @@ const fieldsOf = ({agencies, severities}: OtherFindingChoices, t: Translate): Fi
   },
   {name: 'owner', kind: 'text', label: 'auditee.finding.owner', optional: true, max: 240},
   {name: 'dueOn', kind: 'date', label: 'followUp.column.dueOn'},
-  {name: 'damage', kind: 'money', label: 'auditee.finding.damage', optional: true},
+  {name: 'damage', kind: 'money', label: 'auditee.finding.damage', help: 'others.damageHelp', optional: true},
   {name: 'toReturn', kind: 'money', label: 'auditee.finding.toReturn', optional: true},
 ]

@@ -2,20 +2,28 @@ import {can} from '../../../platform/access/ability.ts'
 import type {Ctx} from '../../../platform/http/context.ts'
 import {callerOf, changing, type Done, formRoute, type Given} from '../../../platform/http/form-route.ts'
 import {show} from '../../../platform/http/page.ts'
+import {queryOf} from '../../../platform/http/query.ts'
 import {readForm} from '../../../platform/http/read-form.ts'
+import {idPattern} from '../../../platform/ids.ts'
 import {conflict, forbidden, notFound} from '../../../platform/refusal.ts'
 import type {Parts, Routes} from '../../../platform/slice.ts'
+import {fiscalYearOf} from '../../../platform/thai/fiscal-year.ts'
 import {inWork} from '../../../platform/work.ts'
-import {agencies, agencyOptions} from '../../agencies.ts'
+import {agenciesById, agencyOptions} from '../../agencies.ts'
+import {uploadsOf} from '../../attachments.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
 import {readerOf} from '../../reader.ts'
 import {findingOf} from '../finding.routes.ts'
+import {findings} from '../finding.store.ts'
 import {findingAddress, findingsAddress} from '../finding.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
 import {severitiesOn} from '../severity.ts'
+import type {FindingTable} from '../tables.ts'
 import {correctOtherFinding, registerFinding} from './others.actions.ts'
-import {correctionPage, newOtherFindingPage, type OtherFindingChoices, othersAddress} from './others.page.ts'
-import {otherFinding, otherFindingCorrection} from './others.ts'
+import {correctionPage, newOtherFindingPage, type OtherFindingChoices} from './others.page.ts'
+import {subjectOf, subjectsSince} from './others.store.ts'
+import {otherFinding, otherFindingCorrection, othersAddress} from './others.ts'
+import {replyRoutes} from './reply.routes.ts'
 
 /** Runs a change on the record named by the address. */
 const change = changing(findingOf, findingAddress, 'followUp.said.')
@@ -39,12 +47,23 @@ export function otherFindingRoutes(router: Routes, parts: Parts): void {
         correctOtherFinding(work, id, readForm(otherFindingCorrection, ctx.state.body)),
       ),
   })
+  replyRoutes(router, parts)
 }
 
-async function choicesFor(ctx: Ctx, parts: Parts): Promise<OtherFindingChoices> {
+/** Other bodies look back: the subjects of this many earlier years are offered too. */
+const yearsBack = 3
+
+async function choicesFor(ctx: Ctx, parts: Parts, row: FindingTable | undefined): Promise<OtherFindingChoices> {
   const {ability} = ctx.state.caller
+  const agencies = await agenciesById(parts.db, ability)
+  const offered = await subjectsSince(parts.db, ability, fiscalYearOf(parts.clock.today()) - yearsBack)
+  const chosen = await subjectOf(parts.db, ability, row?.auditableId ?? null)
   return {
-    agencies: agencyOptions(await agencies(parts.db, ability)),
+    agencies: agencyOptions([...agencies.values()], row?.agencyId),
+    subjects: [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
+      value: subject.id,
+      label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${subject.fiscalYear})`,
+    })),
     severities: await severitiesOn(parts.db, parts.clock.today()),
   }
 }
@@ -53,7 +72,11 @@ async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const reader = readerOf(ctx, parts)
   const unit = await ownAuditUnit(parts.db, reader.ability, 'draft', 'Finding')
   if (!can(reader.ability, 'draft', 'Finding', {unitId: unit.id})) throw forbidden()
-  const page = newOtherFindingPage(await choicesFor(ctx, parts), given, reader.t)
+  const {letterOf} = queryOf(ctx)
+  const found =
+    letterOf && idPattern.test(letterOf) ? await findings.one(parts.db, reader.ability, letterOf) : undefined
+  const before = found?.engagementId === null ? found : undefined
+  const page = newOtherFindingPage(await choicesFor(ctx, parts, before), before, given, reader.t)
   show(ctx, parts, 'form', page, given.status)
 }
 
@@ -63,14 +86,16 @@ async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<voi
   if (row.engagementId !== null) throw notFound()
   if (!can(reader.ability, 'draft', 'Finding', row)) throw forbidden()
   if (given.values === null && !isFollowedUp(row)) throw conflict('followUp.problem.notOpen')
-  const page = correctionPage(row, await choicesFor(ctx, parts), given, reader)
+  const page = correctionPage(row, await choicesFor(ctx, parts, row), given, reader)
   show(ctx, parts, 'audit/finding/form', page, given.status)
 }
 
 async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
   const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Finding')
   const location = await inWork(parts, callerOf(ctx), async (work) =>
-    findingAddress(await registerFinding(work, unit.id, readForm(otherFinding, ctx.state.body))),
+    findingAddress(
+      await registerFinding(work, unit.id, readForm(otherFinding, ctx.state.body), uploadsOf(ctx.state.uploads)),
+    ),
   )
   return {location, said: {key: 'followUp.said.registered'}, created: true}
 }

@@ -1,8 +1,26 @@
 // Findings of other bodies, registered to be followed up on the same board.
 import {z} from 'zod'
 import {alsoBetween, problemAt} from '../../../platform/http/between-fields.ts'
-import {choice, optionalBaht, optionalText, requiredText, thaiDate} from '../../../platform/http/fields.ts'
-import type {Day} from '../../../platform/thai/day.ts'
+import {
+  choice,
+  optionalBaht,
+  optionalText,
+  optionalThaiDate,
+  requiredText,
+  thaiDate,
+} from '../../../platform/http/fields.ts'
+import type {Translate} from '../../../platform/messages/index.ts'
+import type {Problem} from '../../../platform/refusal.ts'
+import {type Day, daysBetween} from '../../../platform/thai/day.ts'
+import {findingsAddress} from '../finding.ts'
+import type {FindingTable, SourceReplyTable} from '../tables.ts'
+
+export const othersAddress = `${findingsAddress}/others`
+
+/** The files of a reply. */
+export const replyFiles = 'SourceReply'
+
+const version = z.coerce.number().int().catch(0)
 
 /** Who audits or inspects a province besides its own auditors. Words `followUp.source.<source>`. */
 export const otherSources = [
@@ -20,7 +38,10 @@ const parts = z.object({
   source: choice(otherSources),
   sourceLetter: requiredText(120),
   issuedOn: thaiDate(),
+  receivedOn: optionalThaiDate(),
+  replyDueOn: optionalThaiDate(),
   agencyId: requiredText(26),
+  auditableId: optionalText(26),
   title: requiredText(240),
   conditionFound: requiredText(8000),
   criteria: optionalText(8000),
@@ -34,16 +55,59 @@ const parts = z.object({
   toReturn: optionalBaht({zero: true}),
 })
 
-const inOrder = ({issuedOn, dueOn}: {issuedOn?: Day; dueOn?: Day}) =>
-  issuedOn && dueOn && dueOn < issuedOn ? [problemAt('dueOn', 'followUp.problem.dueBeforeIssue')] : []
+const inOrder = ({issuedOn = '', ...days}: Partial<z.output<typeof parts>>) =>
+  (['dueOn', 'receivedOn', 'replyDueOn'] as const)
+    .filter((name) => (days[name] ?? issuedOn) < issuedOn)
+    .map((name) =>
+      problemAt(name, name === 'dueOn' ? 'followUp.problem.dueBeforeIssue' : 'others.problem.beforeLetter'),
+    )
 
 export const otherFinding = alsoBetween(parts, inOrder)
 
 /** A correction, with its reason. */
-export const otherFindingCorrection = alsoBetween(
-  parts.extend({reason: requiredText(2000), version: z.coerce.number().int().catch(0)}),
-  inOrder,
-)
+export const otherFindingCorrection = alsoBetween(parts.extend({reason: requiredText(2000), version}), inOrder)
 
 export type OtherFinding = z.output<typeof otherFinding>
 export type OtherFindingCorrection = z.output<typeof otherFindingCorrection>
+
+/** `also`: other findings of the same letter that it answers. `nextDueOn`: when a further reply is owed. */
+export const reply = z.object({
+  letter: requiredText(120),
+  sentOn: thaiDate(),
+  words: optionalText(4000),
+  nextDueOn: optionalThaiDate(),
+  also: z
+    .union([z.string(), z.array(z.string())])
+    .nullish()
+    .transform((given) => [...new Set([given ?? []].flat().filter(Boolean))]),
+  version,
+})
+
+export type Reply = z.output<typeof reply>
+
+export const replyWithdrawal = z.object({reason: requiredText(2000), version})
+
+export function replyProblems({sentOn, nextDueOn}: Partial<Reply>, {issuedOn}: FindingTable, today: Day): Problem[] {
+  if (sentOn === undefined) return []
+  return [
+    ...(sentOn > today ? [problemAt('sentOn', 'audit.problem.notYet')] : []),
+    ...(issuedOn !== null && sentOn < issuedOn ? [problemAt('sentOn', 'others.problem.beforeLetter')] : []),
+    ...(nextDueOn && nextDueOn <= sentOn ? [problemAt('nextDueOn', 'others.problem.nextEarlier')] : []),
+  ]
+}
+
+export const lastReply = (all: readonly SourceReplyTable[]) =>
+  all.findLast(({withdrawnReason}) => withdrawnReason === null)
+
+/** The reply that is owed, or else the last one that was sent, as a badge. Null if there is neither. */
+export function replyStanding(
+  {replyDueOn: day}: Pick<FindingTable, 'replyDueOn'>,
+  last: SourceReplyTable | undefined,
+  today: Day,
+  t: Translate,
+) {
+  if (day === null) return last ? {tone: 'good', label: t('others.replied', {day: last.sentOn}), late: false} : null
+  return day < today
+    ? {tone: 'attention', label: t('others.replyLate', {day, days: daysBetween(day, today)}), late: true}
+    : {tone: 'info', label: t('others.replyDue', {day}), late: false}
+}

@@ -1,10 +1,10 @@
 // What bars an auditor from judging whether a finding was put right, today or since the audit it comes from.
-import {successorOf} from '../../../personnel/index.ts'
-import type {Reader} from '../../../platform/db/database.ts'
-import type {Day} from '../../../platform/thai/day.ts'
-import {engagementById} from '../../engagement/engagement.store.ts'
-import {type Impairment, impairmentsOf} from '../../team/impairment.store.ts'
-import type {FindingTable} from '../tables.ts'
+import {successorOf} from '../../personnel/index.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import type {Day} from '../../platform/thai/day.ts'
+import {engagementById} from '../engagement/engagement.store.ts'
+import {type Impairment, impairmentsOf} from '../team/impairment.store.ts'
+import type {FindingTable} from './tables.ts'
 
 type Of = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
 

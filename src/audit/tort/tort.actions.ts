@@ -1,0 +1,132 @@
+import type {z} from 'zod'
+import {can} from '../../platform/access/ability.ts'
+import type {State, Upload} from '../../platform/http/context.ts'
+import {readForm} from '../../platform/http/read-form.ts'
+import {zodProblems} from '../../platform/http/zod-problems.ts'
+import {conflict, forbidden, invalidField, notFound} from '../../platform/refusal.ts'
+import {differs} from '../../platform/with-events.ts'
+import type {Work} from '../../platform/work.ts'
+import {type Attached, attachAll} from '../attachments.ts'
+import {visibleAuditor} from '../auditor/auditor.store.ts'
+import {barsOf} from '../finding/bars.ts'
+import {findings} from '../finding/finding.store.ts'
+import type {FindingTable} from '../finding/tables.ts'
+import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
+import {caseOf, cases, stepFiles, steps, stepsOf} from './tort.store.ts'
+import {counting, hasDamage, nextStage, possibleSteps} from './tort.ts'
+import {type handover, seenVersion, stepInput, withReason} from './tort-step.ts'
+
+type Held = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortStepTable[]}
+
+/**
+ * Locks the finding, which has at most one case. Whoever records the first step is in charge of it.
+ * @throws Refusal not-found; forbidden; conflict: changed meanwhile
+ */
+async function held(work: Work, findingId: string, action: 'keep' | 'settle', version: number): Promise<Held> {
+  const finding = await findings.held(work, findingId, 'follow-up', null)
+  const row = await caseOf(work.db, work.ability, findingId)
+  if (!row && !hasDamage(finding)) throw notFound()
+  if ((row?.version ?? 0) !== version) throw conflict('refusal.changed')
+  if (!can(work.ability, action, 'TortCase', row ?? {unitId: finding.unitId, auditorId: work.actor.officialId}))
+    throw forbidden('tort.problem.notInCharge')
+  return {finding, row, taken: row ? counting(await stepsOf(work.db, row.id)) : []}
+}
+
+async function open(work: Work, finding: FindingTable): Promise<TortCaseTable> {
+  const {officialId} = work.actor
+  // the head of the unit sees every case anyway, and where he is the only auditor nobody else could begin
+  if (officialId !== null && !can(work.ability, 'settle', 'TortCase', finding)) {
+    const [bar] = await barsOf(work.db, finding, officialId, work.today)
+    if (bar) throw forbidden('tort.problem.barred', {what: bar.what})
+  }
+  const id = await cases.add(
+    work,
+    'keep',
+    {unitId: finding.unitId, findingId: finding.id, auditorId: officialId},
+    'opened',
+  )
+  return cases.locked(work, id, null)
+}
+
+/** Closing a finding does not end the liability for its damage: whoever closes it is in charge, unless somebody is. */
+export async function keepInSight(work: Work, finding: FindingTable): Promise<void> {
+  if (!hasDamage(finding) || (await caseOf(work.db, work.ability, finding.id))) return
+  await cases.add(
+    work,
+    null,
+    {unitId: finding.unitId, findingId: finding.id, auditorId: work.actor.officialId},
+    'opened',
+  )
+}
+
+const attach = (work: Work, {unitId}: TortCaseTable, subjectId: string, uploads: readonly Upload[]) =>
+  attachAll(work, uploads, {subject: stepFiles, subjectId, unitId})
+
+/**
+ * Records a step. Its form is read here, because what is valid depends on the steps before it.
+ * @throws Refusal conflict: not a step that can come now; forbidden: only the head ends a case early; invalid
+ */
+export async function recordStep(
+  work: Work,
+  findingId: string,
+  kind: StepKind,
+  body: State['body'],
+  uploads: readonly Upload[],
+): Promise<Attached> {
+  const {finding, row: there, taken} = await held(work, findingId, 'keep', readForm(seenVersion, body).version)
+  if (!possibleSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
+  const early = kind === 'closed' && nextStage(finding, taken) !== 'closing'
+  if (early && !can(work.ability, 'settle', 'TortCase', finding)) throw forbidden('tort.problem.endsEarly')
+  const given = readForm(stepInput(kind, {before: taken, later: [], today: work.today}), body)
+  const row = there ?? (await open(work, finding))
+  const {id, said} = await steps.insert(work, {caseId: row.id, kind, ...given})
+  await cases.change(work, row, {closedOn: kind === 'closed' ? given.onDay : null}, 'step-recorded', said)
+  return attach(work, row, id, uploads)
+}
+
+/**
+ * Corrects what was mistyped in a step, or adds files to it, with a reason.
+ * @throws Refusal not-found; conflict: nothing differs; invalid
+ */
+export async function correctStep(
+  work: Work,
+  findingId: string,
+  stepId: string,
+  body: State['body'],
+  uploads: readonly Upload[],
+): Promise<Attached> {
+  const {row, taken} = await held(work, findingId, 'keep', readForm(seenVersion, body).version)
+  const at = taken.findIndex(({id}) => id === stepId)
+  const step = taken[at]
+  if (!row || !step) throw notFound()
+  const around = {before: taken.slice(0, at), later: taken.slice(at + 1), today: work.today}
+  const why = withReason.safeParse({...body})
+  const given = readForm(stepInput(step.kind, around), body, why.success ? [] : zodProblems(why.error))
+  if (row.closedOn !== null && step.kind !== 'closed' && given.amount !== step.amount)
+    throw invalidField('amount', 'tort.problem.closedAmount')
+  if (!differs(step, given) && uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
+  const said = {...(await steps.update(work, step, given)), reason: readForm(withReason, body).reason}
+  await cases.change(work, row, step.kind === 'closed' ? {closedOn: given.onDay} : {}, 'step-corrected', said)
+  return attach(work, row, stepId, uploads)
+}
+
+/** Withdraws the last step, which stays to be read. Withdrawing the closing opens the case again. */
+export async function withdrawStep(work: Work, findingId: string, {reason, version}: z.output<typeof withReason>) {
+  const {row, taken} = await held(work, findingId, 'keep', version)
+  const step = taken.at(-1)
+  if (!row || !step) throw conflict('tort.problem.noStep')
+  const said = await steps.update(work, step, {withdrawnReason: reason})
+  await cases.change(work, row, {closedOn: null}, 'step-withdrawn', {...said, reason})
+}
+
+/** Puts another auditor in charge. @throws Refusal invalid: not of this unit, or not independent of the agency */
+export async function handOver(work: Work, findingId: string, {auditorId, reason, version}: z.output<typeof handover>) {
+  const {finding, row} = await held(work, findingId, 'settle', version)
+  if (!row) throw conflict('tort.problem.noStep')
+  const auditor = await visibleAuditor(work.db, work.ability, auditorId)
+  if (auditor?.unitId !== row.unitId) throw invalidField('auditorId', 'form.choiceUnknown')
+  if (auditorId === row.auditorId) throw invalidField('auditorId', 'tort.problem.inChargeAlready')
+  const [bar] = auditorId === work.actor.officialId ? [] : await barsOf(work.db, finding, auditorId, work.today)
+  if (bar) throw invalidField('auditorId', 'tort.problem.otherBarred', {what: bar.what})
+  await cases.change(work, row, {auditorId}, 'handed-over', {reason})
+}

@@ -1,0 +1,170 @@
+import {sql} from 'kysely'
+import {type Ability, canSome} from '../../platform/access/ability.ts'
+import {visible} from '../../platform/access/visible.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {noun} from '../../platform/noun.ts'
+import {readSettings} from '../../platform/settings/index.ts'
+import type {RecordKind} from '../../platform/slice.ts'
+import type {Day} from '../../platform/thai/day.ts'
+import {withEvents} from '../../platform/with-events.ts'
+import {openStates} from '../finding/follow-up/follow-up.ts'
+import type {TortCaseTable, TortStepTable} from './tables.ts'
+import {type Limits, limitNames, type Standing, standingOf, tortsAddress} from './tort.ts'
+
+/** A case is known by the title of its finding. */
+async function caseNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db
+    .selectFrom('tortCase')
+    .innerJoin('finding', 'finding.id', 'tortCase.findingId')
+    .select(['tortCase.id', 'finding.title'])
+    .where('tortCase.id', 'in', ids)
+    .execute()
+  return new Map(rows.map(({id, title}) => [id, title]))
+}
+
+/**
+ * The audit unit and the governor see where each case stands, and its money. 'confide': who may be liable, the notes,
+ * the files and the history are for the governor, the head of the unit and the one auditor in charge. The agency sees
+ * nothing, since its own head or contact may be the one. 'settle': handing a case over, and ending it early.
+ */
+export const cases = noun('tortCase', {
+  subject: 'TortCase',
+  event: 'audit.tort',
+  toldTo: 'confide',
+  name: caseNames,
+  page: {
+    label: 'tort.one',
+    words: 'tort',
+    href: (id) => `${tortsAddress}/${id}`,
+    routine: ['audit.tort.viewed'],
+    abilities({actor, allow, has, units}) {
+      if (actor.kind !== 'account') return
+      const of = (...roles: Parameters<typeof units>) => ({unitId: {$in: units(...roles)}})
+      if (has('governor')) allow(['read', 'confide'], 'TortCase', of('governor'))
+      if (has('chief-auditor')) allow(['read', 'confide', 'keep', 'settle'], 'TortCase', of('chief-auditor'))
+      if (has('auditor')) allow('read', 'TortCase', of('auditor'))
+      if (has('auditor') && actor.officialId !== null)
+        allow(['confide', 'keep'], 'TortCase', {...of('auditor'), auditorId: actor.officialId})
+    },
+  },
+})
+
+export const steps = withEvents('tortStep', {
+  subject: 'TortCase',
+  of: 'caseId',
+  event: 'audit.tort',
+  own: ['recordedAt', 'recordedByName'],
+  known: ['kind'],
+  // the event's reason
+  untold: ['withdrawnReason'],
+})
+
+export const stepFiles = 'TortStep'
+
+export const tortRecords: Record<string, RecordKind> = {
+  ...cases.record,
+  [stepFiles]: {
+    label: 'tort.stepRecord',
+    confidential: true,
+    readable: (db, ability) =>
+      canSome(ability, 'confide', 'TortCase')
+        ? db
+            .selectFrom('tortStep')
+            .innerJoin('tortCase', 'tortCase.id', 'tortStep.caseId')
+            .select('tortStep.id')
+            .where(visible(ability, 'confide', 'TortCase', 'tortCase'))
+        : null,
+  },
+}
+
+export const caseOf = (db: Reader, ability: Ability, findingId: string): Promise<TortCaseTable | undefined> =>
+  cases.all(db, ability).where('findingId', '=', findingId).executeTakeFirst()
+
+/** In the order in which they were recorded, with those that were withdrawn. */
+export const stepsOf = (db: Reader, caseId: string): Promise<TortStepTable[]> =>
+  db.selectFrom('tortStep').selectAll().where('caseId', '=', caseId).orderBy('id').execute()
+
+export async function limitsOn(db: Reader, day: Day): Promise<Limits> {
+  const keyOf = (name: keyof Limits) => `audit.tort.${name}` as const
+  const setting = await readSettings(db, limitNames.map(keyOf), day)
+  return Object.fromEntries(limitNames.map((name) => [name, setting(keyOf(name))])) as Limits
+}
+
+const findingColumns = [
+  'finding.id',
+  'finding.unitId',
+  'finding.title',
+  'finding.agencyId',
+  'finding.engagementId',
+  'finding.damage',
+  'finding.issuedOn',
+  'finding.receivedOn',
+] as const
+
+/** Open cases, closed ones, or those of these findings. */
+export type Which = 'open' | 'closed' | readonly string[]
+
+const begun = (db: Reader, ability: Ability, which: Which) => {
+  const all = db.selectFrom('tortCase').where(visible(ability, 'read', 'TortCase', 'tortCase'))
+  if (typeof which !== 'string') return all.where('tortCase.findingId', 'in', which)
+  return all.where('tortCase.closedOn', which === 'open' ? 'is' : 'is not', null)
+}
+
+/** Damage in an open finding is followed up from its issue, before anybody has recorded a step. */
+const notBegun = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('finding')
+    .where(visible(ability, 'inspect', 'Finding', 'finding'))
+    .where('finding.state', 'in', openStates)
+    .where('finding.damage', '>', sql.lit(0))
+    .where(({not, exists, selectFrom}) =>
+      not(exists(selectFrom('tortCase').select('tortCase.id').whereRef('tortCase.findingId', '=', 'finding.id'))),
+    )
+
+export async function countOpenTorts(db: Reader, ability: Ability): Promise<number> {
+  const count = sql<number>`count(*)`.as('count')
+  const open = await begun(db, ability, 'open').select(count).executeTakeFirstOrThrow()
+  const waiting = await notBegun(db, ability).select(count).executeTakeFirstOrThrow()
+  return Number(open.count) + Number(waiting.count)
+}
+
+/** `id` is the finding's. `caseId` is null until a step was recorded. */
+export type Tort = Standing & {
+  id: string
+  unitId: string
+  title: string
+  agencyId: string
+  engagementId: string | null
+  caseId: string | null
+  auditorId: string | null
+  closedOn: string | null
+}
+
+/** Where the cases stand, with nothing that is confidential. All its queries are asked at once. */
+export async function tortsOf(db: Reader, ability: Ability, which: Which, today: Day): Promise<Tort[]> {
+  if (which.length === 0) return []
+  const [limits, rows, taken, waiting] = await Promise.all([
+    limitsOn(db, today),
+    begun(db, ability, which)
+      .innerJoin('finding', 'finding.id', 'tortCase.findingId')
+      .select([...findingColumns, 'tortCase.id as caseId', 'tortCase.auditorId', 'tortCase.closedOn'])
+      .execute(),
+    begun(db, ability, which)
+      .innerJoin('tortStep', 'tortStep.caseId', 'tortCase.id')
+      .select(['caseId', 'kind', 'onDay', 'outcome', 'amount', 'occurredOn', 'nextDueOn'])
+      .where('withdrawnReason', 'is', null)
+      .orderBy('tortStep.id')
+      .execute(),
+    which === 'closed'
+      ? []
+      : notBegun(db, ability)
+          .select(findingColumns)
+          .$if(which !== 'open', (query) => query.where('finding.id', 'in', which as readonly string[]))
+          .execute(),
+  ])
+  const byCase = Map.groupBy(taken, ({caseId}) => caseId)
+  return [...rows, ...waiting.map((row) => ({...row, caseId: null, auditorId: null, closedOn: null}))].map((row) => ({
+    ...row,
+    ...standingOf(row, byCase.get(row.caseId ?? '') ?? [], limits),
+  }))
+}
