@@ -1,4 +1,5 @@
-// My work: everybody's first page. It asks each slice for its tiles, all at once, and knows none of them.
+// My work: everybody's first page. It asks each slice for its tiles and tasks, all at once, and knows none of them.
+import {byDay, dayWords} from './home-days.ts'
 import type {Actor, Grant} from './platform/access/actor.ts'
 import {gathered} from './platform/db/gathered.ts'
 import type {Ctx} from './platform/http/context.ts'
@@ -6,9 +7,7 @@ import {entriesFor} from './platform/http/layout.ts'
 import {show, wordsFor} from './platform/http/page.ts'
 import type {Lang, Translate} from './platform/messages/index.ts'
 import {readSetting} from './platform/settings/index.ts'
-import type {NavEntry, Parts, Slice, Tile} from './platform/slice.ts'
-import {formatDay} from './platform/thai/buddhist-date.ts'
-import {weekdayOf} from './platform/thai/day.ts'
+import type {NavEntry, Parts, Slice, Task, Tile} from './platform/slice.ts'
 
 export const home: Slice = {
   name: 'home',
@@ -22,28 +21,30 @@ export const home: Slice = {
 async function showHome(ctx: Ctx, all: Parts): Promise<void> {
   const parts = {...all, db: gathered(all.db)}
   const {lang, caller} = ctx.state
-  const [tiles, office, roles, agency] = await Promise.all([
-    tilesOf(ctx, parts),
+  const [tiles, tasks, office, roles, agency] = await Promise.all([
+    fromSlices(ctx, parts, (slice) => slice.tiles?.(parts, caller)),
+    fromSlices(ctx, parts, (slice) => slice.tasks?.(parts, caller)),
     readSetting(parts.db, 'office.name', parts.clock.today()),
     rolesOf(parts, caller.actor, lang),
     parts.slices.find((slice) => slice.agencyOf)?.agencyOf?.(parts, caller),
   ])
   const entries = entriesFor(parts, caller).rest
+  const found = {tiles: tiles.all, tasks: tasks.all, incomplete: tiles.incomplete || tasks.incomplete}
   const model = homePage(
-    {...tiles, office: agency ?? office, roles, entries, name: caller.actor.name, today: parts.clock.today(), lang},
+    {...found, office: agency ?? office, roles, entries, name: caller.actor.name, today: parts.clock.today(), lang},
     wordsFor(ctx),
   )
   show(ctx, parts, 'home', model)
 }
 
-/** When one slice fails, the page still shows the others' tiles, and says that something is missing. */
-async function tilesOf(ctx: Ctx, parts: Parts): Promise<{tiles: Tile[]; incomplete: boolean}> {
-  const asked = parts.slices.map((slice) => slice.tiles?.(parts, ctx.state.caller) ?? [])
+/** When one slice fails, the page still shows what the others have, and says that something is missing. */
+async function fromSlices<T>(ctx: Ctx, parts: Parts, ask: (slice: Slice) => Promise<T[]> | undefined) {
+  const asked = parts.slices.map(async (slice) => (await ask(slice)) ?? [])
   const answers = await Promise.allSettled(asked)
   const failed = answers.filter((answer) => answer.status === 'rejected')
   for (const {reason} of failed) parts.log.error({err: reason, id: ctx.state.requestId}, 'tiles')
-  const tiles = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))
-  return {tiles, incomplete: failed.length > 0}
+  const all = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))
+  return {all, incomplete: failed.length > 0}
 }
 
 export type RoleHeld = {role: string; place: string | null}
@@ -70,6 +71,7 @@ const tones = {neutral: 'neutral', due: 'attention', breached: 'danger', met: 'g
 
 type Home = {
   tiles: Tile[]
+  tasks: Task[]
   incomplete: boolean
   office: string
   roles: RoleHeld[]
@@ -81,25 +83,29 @@ type Home = {
 }
 
 /** First what waits for the reader, then the numbers, then links: tiles without a number. */
-export function homePage({tiles, incomplete, office, roles, entries, name, today, lang}: Home, t: Translate) {
+export function homePage({tiles, tasks, incomplete, office, roles, entries, name, today, lang}: Home, t: Translate) {
   const awaiting = tiles.filter(({tone, count}) => (tone === 'due' || tone === 'breached') && count !== 0)
   const counted = tiles.filter((tile) => !awaiting.includes(tile) && tile.count !== null)
   const ways = tiles.filter((tile) => !awaiting.includes(tile) && tile.count === null)
   const words = ({label}: Tile) => t(label.key, label.values)
+  const awaits = awaiting.map((tile) => ({
+    label: words(tile),
+    note: tile.count === null ? null : t('home.count', {count: tile.count}),
+    href: tile.href,
+    tone: tones[tile.tone],
+  }))
+  const days = tasks.length > 0 ? byDay(tasks, awaits, today, lang, t) : []
   return {
     title: t('home.title'),
     crumbs: [{label: t('home.title'), href: null}],
     office,
     greeting: t('home.greeting', {name}),
-    date: t('home.date', {weekday: t(`setting.weekday.${weekdayOf(today)}`), day: formatDay(today, lang, 'long')}),
+    date: dayWords(today, lang, t),
     today,
     roles: roles.map(({role, place}) => ({role: t(role), place})),
-    awaits: awaiting.map((tile) => ({
-      label: words(tile),
-      note: tile.count === null ? null : t('home.count', {count: tile.count}),
-      href: tile.href,
-      tone: tones[tile.tone],
-    })),
+    awaits,
+    days,
+    overdue: days.find(({id}) => id === 'overdue')?.count ?? null,
     tiles: counted.map((tile) => ({
       label: words(tile),
       value: (tile.count ?? 0).toLocaleString('en'),

@@ -85,6 +85,7 @@ export const audit: Slice = {
     population: later(async () => (await import('./paper/sample.actions.ts')).populationIntake),
   },
   tiles: later(async () => (await import('./tiles.ts')).tiles),
+  tasks: later(async () => (await import('./tiles.ts')).tasks),
   panels: later(async () => (await import('./panels.ts')).panels),
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
@@ -111,6 +112,7 @@ export const audit: Slice = {
       under: [
         '/audit/schedule',
         '/audit/findings',
+        '/audit/torts',
         '/audit/procedures',
         '/audit/matrix-library',
         '/audit/annual-reports',

@@ -6,3 +6,6 @@ import {scheduleTiles} from './schedule/schedule.tiles.ts'
 
 /** The tiles on the home page, in this order. */
 export const tiles = tilesOf(findingTiles, followUpTiles, reviewTiles, scheduleTiles)
+
+// loaded together with the tiles, so that their queries go out as one
+export {tasks} from './my-work/my-work.ts'

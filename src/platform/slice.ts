@@ -73,6 +73,9 @@ export type Tile = {
   icon?: string
 }
 
+/** Something that is the reader's own to do. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
+export type Task = {label: Message; about: Message; href: string; dueOn: Day | null; cameOn?: Day}
+
 /**
  * A kind of record, by its subject's name in abilities. Whoever may read a record may read its events and files.
  * `readable` gives the readable ids as a subquery, or null when the ability reaches none; with `field`, only the
@@ -215,6 +218,7 @@ export type Slice = {
   ties?: TiesOf
   nav?: NavEntry[]
   tiles?(parts: Parts, caller: Caller): Promise<Tile[]>
+  tasks?(parts: Parts, caller: Caller): Promise<Task[]>
   /** The name of the agency where the caller works; null for the people of the provincial office. */
   agencyOf?(parts: Parts, caller: Caller): Promise<string | null>
   jobs?: Record<string, JobRunner>

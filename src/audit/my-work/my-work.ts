@@ -1,0 +1,110 @@
+// An auditor's tasks on the first page.
+import {can, canSome} from '../../platform/access/ability.ts'
+import type {Parts, Task} from '../../platform/slice.ts'
+import {bangkokDay} from '../../platform/thai/day.ts'
+import type {Caller} from '../../platform/work.ts'
+import {engagementAddress} from '../engagement/engagement.ts'
+import {findingAddress} from '../finding/finding.ts'
+import {handsOf, paperAddress} from '../paper/working-paper.ts'
+import {programmeAddress} from '../programme/procedure.ts'
+import {tortsOf} from '../tort/tort.store.ts'
+import {tortAddress} from '../tort/tort.ts'
+import {
+  answersThatCame,
+  engagementsLed,
+  type Me,
+  openNotes,
+  proceduresToDo,
+  repliesDue,
+  teamsOf,
+} from './my-work.store.ts'
+
+export async function tasks({db, clock}: Parts, {actor, ability}: Caller): Promise<Task[]> {
+  const {accountId, officialId} = actor
+  if (accountId === null || !canSome(ability, 'work', 'Engagement')) return []
+  const me = {db, ability, accountId, officialId: officialId ?? '', today: clock.today()}
+  return (await Promise.all([replies, answers, notes, procedures, engagements, torts].map((kind) => kind(me)))).flat()
+}
+
+const say = (key: string, values: Record<string, string> = {}) => ({key: `myWork.${key}`, values})
+
+/** Its day is that of its state: the first in the schedule, the last, or the end of the agency's time to answer. */
+async function engagements(me: Me): Promise<Task[]> {
+  return (await engagementsLed(me)).map(({id, title, state, firstDay, lastDay, responseDueOn}) => {
+    const begins = state === 'planned' || state === 'notified' || state === 'programme-approved'
+    const stage = begins ? 'begins' : state === 'fieldwork' || state === 'response' ? state : null
+    const dueOn = (stage && {begins: firstDay, fieldwork: lastDay, response: responseDueOn}[stage]) ?? null
+    return {
+      label: say('leads', {title}),
+      about: say(`stage.${dueOn === null ? 'plain' : stage}`, {state}),
+      href: engagementAddress(id),
+      dueOn,
+    }
+  })
+}
+
+async function procedures(me: Me): Promise<Task[]> {
+  return (await proceduresToDo(me)).map(({id, engagementId, subject, title, dueOn}) => ({
+    label: say('procedure', {subject}),
+    about: say('within', {title}),
+    href: `${programmeAddress(engagementId)}#procedure-${id}`,
+    dueOn,
+  }))
+}
+
+/** A note waits for those who wrote the paper; its answer, for whoever wrote the note. */
+async function notes(me: Me): Promise<Task[]> {
+  return (await openNotes(me)).flatMap((note) => {
+    const {id, paperId, engagementId, reference, title, notedAt, answeredAt} = note
+    const wrote = note.notedBy === me.accountId
+    if (answeredAt === null ? wrote || !handsOf(note).includes(me.accountId) : !wrote) return []
+    return {
+      label: say(answeredAt === null ? 'note' : 'noteAnswered', {reference, title}),
+      about: say('within', {title: note.engagementTitle}),
+      href: `${paperAddress({engagementId, id: paperId})}#note-${id}`,
+      dueOn: null,
+      cameOn: bangkokDay(answeredAt ?? notedAt),
+    }
+  })
+}
+
+async function answers(me: Me): Promise<Task[]> {
+  return (await answersThatCame(me)).map(({id, title, source, engagementTitle, stance, confirmedOn}) => ({
+    label: say(stance === 'agree' ? 'answer' : 'objection', {title}),
+    about: engagementTitle === null ? {key: `followUp.source.${source}`} : say('within', {title: engagementTitle}),
+    href: `${findingAddress(id)}#follow-up`,
+    dueOn: null,
+    cameOn: confirmedOn ?? me.today,
+  }))
+}
+
+/** The whole unit owes them. */
+async function replies(me: Me): Promise<Task[]> {
+  return (await repliesDue(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
+    label: say('reply', {title}),
+    about: say('letter', {source, letter: sourceLetter ?? ''}),
+    href: `${findingAddress(id)}#letter`,
+    dueOn: replyDueOn,
+  }))
+}
+
+/**
+ * A case is for the auditor in charge; one without, for the team of its finding, or for all where it has none. The head
+ * of the unit also sees those that nobody has taken or that are overdue.
+ */
+async function torts(me: Me): Promise<Task[]> {
+  const [open, teams] = await Promise.all([tortsOf(me.db, me.ability, 'open', me.today), teamsOf(me).execute()])
+  const onTeam = (id: string | null) => id === null || teams.some(({engagementId}) => engagementId === id)
+  return open.flatMap((tort) => {
+    const {auditorId, due} = tort
+    const watches = can(me.ability, 'settle', 'TortCase', tort) && (auditorId === null || (due && due.on < me.today))
+    const his = tort.caseId === null ? onTeam(tort.engagementId) : auditorId === me.officialId
+    if (!his && !watches) return []
+    return {
+      label: say('tort', {title: tort.title}),
+      about: say('tortNext', {next: tort.next ?? 'closing'}),
+      href: tortAddress(tort.id),
+      dueOn: due?.on ?? null,
+    }
+  })
+}

@@ -1,0 +1,63 @@
+import test from 'ava'
+import {auditOffice} from '../support/audit-office.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: async () => undefined})
+
+test.serial('a letter of the State Audit Office, from registering it to the end of its tort case', async (t) => {
+  const {auditor} = await auditOffice(t)
+  const page = await house().holding(auditor.cookie)
+  const follow = (name: string | RegExp) => page.getByRole('link', {name}).first().click()
+  const send = async (typed: Record<string, string>, said: string) => {
+    for (const [name, value] of Object.entries(typed)) await page.locator(`main [name="${name}"]`).fill(value)
+    await page.locator('main form button[type="submit"]').click()
+    await page.getByText(said).waitFor()
+  }
+  const step = async (link: string, typed: Record<string, string>) => {
+    await follow(link)
+    if (link.includes('วินิจฉัย') || link.includes('ความเห็น')) await page.getByLabel('มีผู้ต้องรับผิด', {exact: true}).check()
+    await send(typed, 'บันทึกขั้นตอนแล้ว')
+  }
+
+  await page.goto(`${auditor.client.url}/audit/findings`)
+  await follow('บันทึกข้อตรวจพบของหน่วยงานอื่น')
+  await page.locator('[name="source"]').selectOption({label: 'สำนักงานการตรวจเงินแผ่นดิน'})
+  await page.getByRole('combobox', {name: 'หน่วยรับตรวจ'}).fill('สำนักงานคลังจังหวัด')
+  await page.getByRole('option', {name: 'สำนักงานคลังจังหวัดมุกดาหาร', exact: true}).click()
+  await page.locator('[name="severity"]').selectOption('สูง')
+  await page
+    .getByLabel('สำเนาหนังสือ')
+    .setInputFiles({name: 'สตง.txt', mimeType: 'text/plain', buffer: Buffer.from('สำเนา')})
+  const days = {issuedOn: '2/11/2569', receivedOn: '5/11/2569', replyDueOn: '4/1/2570', dueOn: '31/3/2570'}
+  const words = {
+    sourceLetter: 'ตผ 0056/12',
+    title: 'ถนนสั้นกว่าแบบ',
+    conditionFound: 'ขาด 120 เมตร',
+    recommendation: 'ให้ชดใช้',
+  }
+  await send({...days, ...words, damage: '100000'}, 'บันทึกข้อตรวจพบแล้ว')
+  t.is(await page.locator('#files').getByRole('link', {name: 'สตง.txt'}).count(), 1)
+
+  await follow('งานของฉัน')
+  await page.locator('#overdue').getByRole('link', {name: 'ตอบหนังสือ: ถนนสั้นกว่าแบบ'}).click()
+  await follow('บันทึกหนังสือตอบ')
+  await send({letter: 'มห 0017.6/9', sentOn: '8/1/2570'}, 'ตอบแล้วเมื่อ 8 ม.ค. 2570')
+
+  await follow('เปิดเรื่องความรับผิดทางละเมิด')
+  await step('บันทึกการรายงานความเสียหาย', {onDay: '6/11/2569', letter: 'มห 1'})
+  await step('บันทึกการแต่งตั้งคณะกรรมการ', {onDay: '10/11/2569', letter: '21/2569'})
+  await step('บันทึกผลการสอบข้อเท็จจริง', {onDay: '1/12/2569', letter: 'มห 2'})
+  await step('บันทึกคำวินิจฉัย', {onDay: '4/12/2569', letter: 'มห 3', amount: '60000', persons: 'ผู้ควบคุมงาน'})
+  await step('บันทึกการส่งสำนวน', {onDay: '7/12/2569', letter: 'มห 4'})
+  await step('บันทึกความเห็นกระทรวงการคลัง', {onDay: '21/12/2569', letter: 'กค 5', amount: '80000', persons: 'ผู้ควบคุมงาน'})
+  await step('บันทึกคำสั่งให้ชดใช้', {onDay: '22/12/2569', letter: '30/2569'})
+  t.regex(await page.locator('#money').innerText(), /คงค้าง\s+80,000 บาท/)
+  await step('บันทึกการชำระ', {onDay: '14/1/2570', letter: 'ใบเสร็จ 1', amount: '80000'})
+  await step('ยุติเรื่อง', {onDay: '15/1/2570', words: 'ชดใช้ครบแล้ว'})
+
+  await page.goto(`${auditor.client.url}/audit/findings`)
+  t.regex(
+    await page.locator('tbody tr').innerText(),
+    /ตอบแล้วเมื่อ 8 ม.ค. 2570.*ยุติเรื่องแล้ว · ชดใช้แล้ว 80,000 บาท คงค้าง 0 บาท/s,
+  )
+})
