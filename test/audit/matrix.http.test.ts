@@ -158,7 +158,7 @@ test('a result is recorded in fieldwork, by the team and unimpaired, and holds f
   await send(t, aide, `${one}/edit`, row({likelihood: '5', version: '2'}))
   t.like(await rows(), [{standing: {label: 'ไม่มีประสิทธิผล'}, note: failed.resultNote}])
   await send(t, aide, `${one}/edit`, row({control: 'การควบคุมอื่น', version: '3'}))
-  t.like(await rows(), [{standing: {label: 'ยังไม่มีผล'}, note: null}])
+  t.like(await rows(), [{standing: {label: 'รอผลการทดสอบ'}, note: null}])
   t.is((await read(aide, `${one}/result`)).form.fields.resultNote.value, failed.resultNote)
   for (const state of ['final-report', 'cancelled'] as const) {
     await bring({state})
@@ -201,13 +201,18 @@ test('last time is copied with its procedures and new days, without its results,
   const open = async (agencyId: string, title: string) =>
     `/audit/engagements/${await opened(parts, head.caller, unit, agencyId, title)}`
   const elsewhere = id('สำนักงานจังหวัดมุกดาหาร')
-  t.is((await read(head, `${await open(elsewhere, 'เรื่องอื่น')}/matrix`)).copy, null)
-  t.truthy((await read(head, `${await open(elsewhere, 'ตรวจการจัดซื้อ')}/matrix`)).copy, 'the same subject')
+  const offeredAt = async (page: string) => (await read(head, page)).form.fields.ids.options.length
+  t.is(await offeredAt(`${await open(elsewhere, 'ตรวจการจัดซื้อ')}/matrix/earlier`), 2, 'the same subject')
+  const apart = await open(elsewhere, 'เรื่องอื่น')
+  t.is(await offeredAt(`${apart}/matrix/earlier`), 0)
+  const [{href: chosen}] = (await read(head, `${apart}/matrix/earlier`)).choices
+  await fill(t, head, chosen, {ids: [idIn(one)]})
+  t.deepEqual([await offeredAt(chosen), (await read(head, `${apart}/programme`)).total], [1, 0])
   const [next, last] = [await open(agency, 'ครั้งต่อไป'), await open(agency, 'ครั้งสุดท้าย')]
   await send(t, head, `${next}/matrix/earlier`, {ids: [idIn(one)], withProcedures: 'yes'})
   const copied = await rowsOf(head, `${next}/matrix`)
   t.is(copied.length, 1)
-  t.like(copied, [{risk: 'แบ่งซื้อ', standing: {label: 'ยังไม่มีผล'}, note: null}])
+  t.like(copied, [{risk: 'แบ่งซื้อ', standing: {label: 'รอผลการทดสอบ'}, note: null}])
   t.regex(copied[0]?.before ?? '', /2570.*ไม่มีประสิทธิผล/)
   const {items} = await read(head, `${next}/programme`)
   t.is(items.length, 1)
@@ -216,7 +221,7 @@ test('last time is copied with its procedures and new days, without its results,
   t.is((await head.client.post(`${next}/matrix/earlier`, {ids: [newId()]})).status, 422)
   const peer = await peerOf(parts, head.client, idIn(next))
   t.like(await rowsOf(peer, `${next}/matrix`), [{before: null}], 'he reads this engagement alone')
-  const offered = async () => (await read(head, `${last}/matrix/earlier`)).form.fields.ids.options.length
+  const offered = () => offeredAt(`${last}/matrix/earlier`)
   t.is(await offered(), 1)
   await bring({state: 'cancelled'}, idIn(next))
   t.is(await offered(), 2)

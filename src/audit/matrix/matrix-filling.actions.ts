@@ -5,7 +5,7 @@ import {proceduresInFile} from '../engagement/engagement-file.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {appendProcedures, type Brought} from '../programme/procedure.actions.ts'
 import {sameProcedure} from '../programme/procedure.ts'
-import {earlierMatrices} from './earlier.store.ts'
+import {matricesToCopy} from './earlier.store.ts'
 import {libraryOf} from './library/library.store.ts'
 import {appendRows, hangProcedures, matrixFor} from './matrix.actions.ts'
 import {matrixOf, rows} from './matrix.store.ts'
@@ -28,7 +28,7 @@ async function take<T extends RowWords>(work: Work, engagement: EngagementTable,
       missing.push(each)
   if (missing.length === 0) throw conflict('matrix.problem.allThere')
   const ids = await appendRows(work, engagement, missing)
-  return missing.map((from, at) => ({from, id: ids[at] ?? ''}))
+  return missing.map((source, at) => ({source, id: ids[at] ?? ''}))
 }
 
 /** @throws Refusal invalid at `ids`; conflict: the matrix has them all */
@@ -39,23 +39,23 @@ export async function takeFromLibrary(work: Work, engagementId: string, ids: rea
   rows.tell(work, {engagementId, unitId: engagement.unitId}, 'taken-from-library', {after: {count: taken.length}})
 }
 
-type Copy = {ids: readonly string[]; withProcedures: boolean}
+type Copy = {ids: readonly string[]; withProcedures: boolean; from: string | undefined}
 
 /** Results and findings stay behind. @throws as `takeFromLibrary` */
-export async function copyEarlier(work: Work, engagementId: string, {ids, withProcedures}: Copy): Promise<void> {
+export async function copyEarlier(work: Work, engagementId: string, {ids, withProcedures, from}: Copy): Promise<void> {
   const engagement = await matrixFor(work, engagementId)
-  const earlier = await earlierMatrices(work.db, engagement)
+  const earlier = await matricesToCopy(work.db, engagement, from)
   const offered = earlier.flatMap(({matrix}) => matrix)
   const taken = await take(work, engagement, chosen(offered, ids))
   for (const {id, title, fiscalYear, number} of earlier) {
-    const its = taken.filter(({from}) => from.engagementId === id)
+    const its = taken.filter(({source}) => source.engagementId === id)
     if (its.length === 0) continue
     const after = {title, fiscalYear, number, count: its.length}
     rows.tell(work, {engagementId, unitId: engagement.unitId}, 'copied', {after})
     if (!withProcedures) continue
     const wanted = (await proceduresInFile(work.db, id)).map((each) => ({
       procedure: {...each, population: null},
-      rowIds: its.filter(({from}) => from.procedureIds.includes(each.id)).map((copy) => copy.id),
+      rowIds: its.filter(({source}) => source.procedureIds.includes(each.id)).map((copy) => copy.id),
     }))
     await bring(work, engagement, wanted, null)
   }

@@ -2,6 +2,7 @@
 import type {Option} from '../../platform/http/form.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import type {Translate} from '../../platform/messages/index.ts'
+import type {Earlier} from '../engagement/earlier.store.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {Period} from '../programme/due-days.ts'
 import {periodSaid} from '../programme/procedure-form.page.ts'
@@ -42,8 +43,10 @@ export function takingPage({file, library, subject}: Offer, given: Given, t: Tra
   }
   return {
     ...matrixForm(file, form, given, t),
-    subject: offered.length > 0 ? (subject ?? null) : null,
-    subjects: [...Map.groupBy(free, (row) => row.subject)].map(([name, some]) => ({
+    chosen: offered.length > 0 ? (subject ?? null) : null,
+    none: free.length === 0 ? t('matrix.library.allHeld') : null,
+    choose: t('matrix.library.subjects'),
+    choices: [...Map.groupBy(free, (row) => row.subject)].map(([name, some]) => ({
       label: name,
       note: t('matrix.library.rows', {count: some.length}),
       href: at(name),
@@ -52,10 +55,12 @@ export function takingPage({file, library, subject}: Offer, given: Given, t: Tra
   }
 }
 
-type Last = {file: EngagementFile; earlier: readonly EarlierMatrix[]; period: Period | null}
+type Last = {file: EngagementFile; earlier: readonly EarlierMatrix[]; others: readonly Earlier[]; period: Period | null}
 
 /** The rows of the closest of the earlier engagements are ticked. */
-export function copyingPage({file, earlier, period}: Last, given: Given, t: Translate) {
+export function copyingPage({file, earlier, others, period}: Last, given: Given, t: Translate) {
+  const address = `${matrixAddress(file.engagement.id)}/earlier`
+  const chosen = earlier.find(({same}) => same === 'chosen')
   const offered = earlier.flatMap(({matrix, same, title, fiscalYear: year}) =>
     matrix.filter(isNewTo(file)).map((row) => {
       const from = t(`matrix.earlier.${same}`, {title, year, result: standingBadge(row, t).label})
@@ -65,14 +70,25 @@ export function copyingPage({file, earlier, period}: Last, given: Given, t: Tran
   const closest = offered.filter(({row}) => row.engagementId === offered[0]?.row.engagementId)
   const form = {
     key: 'earlier',
-    action: `${matrixAddress(file.engagement.id)}/earlier`,
+    action: chosen ? `${address}?from=${chosen.id}` : address,
     fields: [
       ticks(offered),
       field('withProcedures', 'checkbox', {help: 'matrix.help.withProcedures', values: {days: periodSaid(period, t)}}),
     ],
     values: {ids: closest.map(({value}) => value), withProcedures: 'yes'},
   }
-  return matrixForm(file, form, given, t)
+  return {
+    ...matrixForm(file, form, given, t),
+    chosen: offered.length > 0 ? (chosen?.title ?? t('matrix.earlier.last')) : null,
+    none: offered.length === 0 && earlier.length > 0 ? t('matrix.earlier.allHeld') : null,
+    choose: t('matrix.earlier.others'),
+    choices: others.map(({id, title, number, fiscalYear: year}) => ({
+      label: title,
+      note: t('engagement.numbered', {number, year}),
+      href: `${address}?from=${id}`,
+      current: id === chosen?.id,
+    })),
+  }
 }
 
 type Tests = {file: EngagementFile; team: Option[]; self: string | null; period: Period | null}

@@ -11,7 +11,7 @@ import {teamOf} from '../engagement/read-engagement.ts'
 import {periodLeft} from '../programme/period.store.ts'
 import {programmeAddress} from '../programme/procedure.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
-import {earlierMatrices} from './earlier.store.ts'
+import {latestWithMatrix, matricesToCopy} from './earlier.store.ts'
 import {libraryOf} from './library/library.store.ts'
 import {matrixAddress, testsForm} from './matrix.ts'
 import {copyEarlier, makeProcedures, takeFromLibrary} from './matrix-filling.actions.ts'
@@ -34,7 +34,10 @@ export function matrixFillingRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: `${base}/earlier`,
     show: (ctx, given) => showCopying(ctx, parts, given),
-    submit: (ctx) => fill(ctx, parts, 'copied', (work, id) => copyEarlier(work, id, readForm(taking, ctx.state.body))),
+    submit: (ctx) =>
+      fill(ctx, parts, 'copied', (work, id) =>
+        copyEarlier(work, id, {...readForm(taking, ctx.state.body), from: queryOf(ctx).from}),
+      ),
   })
   formRoute(router, {
     path: `${base}/tests`,
@@ -53,9 +56,16 @@ async function showTaking(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
 
 async function showCopying(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const {engagement, file} = await workedOn(ctx, parts, given)
-  const earlier = await earlierMatrices(parts.db, engagement)
+  const earlier = await matricesToCopy(parts.db, engagement, queryOf(ctx).from)
+  const others = await latestWithMatrix(parts.db, engagement)
   const period = await periodLeft(parts.db, engagement, parts.clock.today())
-  show(ctx, parts, 'form', copyingPage({file, earlier, period}, given, wordsFor(ctx)), given.status)
+  show(
+    ctx,
+    parts,
+    'audit/matrix/taking',
+    copyingPage({file, earlier, others, period}, given, wordsFor(ctx)),
+    given.status,
+  )
 }
 
 async function showTests(ctx: Ctx, parts: Parts, given: Given): Promise<void> {

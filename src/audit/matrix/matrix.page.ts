@@ -24,14 +24,14 @@ function mayOf({engagement, file, barred}: MatrixRead, reader: WorkReader) {
   return {edits, judges, sees: inspects(reader.ability, engagement)}
 }
 
-export function matrixPage(read: MatrixRead, reader: WorkReader) {
-  const {engagement, file, earlier} = read
+/** `copies`: there is an earlier matrix to copy from. */
+export function matrixPage(read: MatrixRead & {copies: boolean}, reader: WorkReader) {
+  const {engagement, file, copies} = read
   const {ability, t} = reader
   const {matrix} = file
   const {edits, sees} = mayOf(read, reader)
   const base = matrixAddress(engagement.id)
   const title = t('matrix.title')
-  const copies = earlier.some((it) => it.matrix.some((each) => !matrix.some((there) => sameRisk(there, each))))
   const state = programmeState(file)
   const item = (key: string, href: string, icon: string) => ({label: t(key), href, icon})
   return {
@@ -66,7 +66,7 @@ export function matrixPage(read: MatrixRead, reader: WorkReader) {
 function noticesOf(file: EngagementFile, sees: boolean, {t}: WorkReader) {
   const {engagement, matrix, findings} = file
   const lacking = matrix.filter(lacksProcedure).length
-  const silent = sees && takesDrafts(engagement) ? matrix.filter((row) => isUnsaid(row, findings)) : []
+  const silent = sees && hasReached(engagement, 'fieldwork') ? matrix.filter((row) => isUnsaid(row, findings)) : []
   const notice = (tone: string, key: string, items: {text: string; href: string}[], count = items.length) => ({
     tone,
     title: t(`matrix.notice.${key}`, {count}),

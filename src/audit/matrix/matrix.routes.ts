@@ -16,7 +16,7 @@ import {severitiesOn} from '../finding/severity.ts'
 import {engagementOf, type FileRead, workReaderOf} from '../programme/programme-reading.ts'
 import {inspects} from '../team/inspected.ts'
 import {isBarred} from '../team/unimpaired.ts'
-import {earlierMatrices} from './earlier.store.ts'
+import {earlierMatrices, latestWithMatrix} from './earlier.store.ts'
 import {keepInLibrary} from './library/library.actions.ts'
 import {libraryOf} from './library/library.store.ts'
 import {addRow, changeRow, recordResult, removeRow} from './matrix.actions.ts'
@@ -151,7 +151,9 @@ async function readMatrix(ctx: Ctx, parts: Parts): Promise<MatrixRead> {
 }
 
 async function showMatrix(ctx: Ctx, parts: Parts): Promise<void> {
-  show(ctx, parts, 'audit/matrix/show', matrixPage(await readMatrix(ctx, parts), workReaderOf(ctx, parts)))
+  const read = await readMatrix(ctx, parts)
+  const copies = (await latestWithMatrix(parts.db, read.engagement)).length > 0
+  show(ctx, parts, 'audit/matrix/show', matrixPage({...read, copies}, workReaderOf(ctx, parts)))
 }
 
 async function showRow(ctx: Ctx, parts: Parts): Promise<void> {
