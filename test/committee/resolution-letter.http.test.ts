@@ -27,6 +27,13 @@ test('a letter tells a resolution in its own words to whom it names or charges, 
   const drafted = Object.fromEntries(list.map(({name, value}: {name: string; value: string}) => [name, value]))
   t.regex(drafted.text, /^ขอให้ทำคำสั่งย้าย ภายในวันที่ 31 มกราคม พ\.ศ\. 2570\nจึงเรียนมาเพื่อโปรดดำเนินการ/)
   t.regex(drafted.signer, /^ประธาน อ\.ก\.พ\./)
+  const {name} = await parts.db
+    .selectFrom('unit')
+    .select('name')
+    .where('kind', '=', 'district-office')
+    .executeTakeFirstOrThrow()
+  const {form} = (await secretary.getJson(`${letters}/new?to=${encodeURIComponent(name)}`)).json()
+  t.regex(form.fields.addressee.value, /^นายอำเภอ/, 'a letter to an agency goes to its head')
 
   const given = {...drafted, concerned: 'สำนักงานจังหวัด', addressee: 'หัวหน้าสำนักงานจังหวัด'}
   const early = await secretary.post(letters, {...given, letter: 'มห 0017.2/55', sentOn: '14/1/2570'})

@@ -51,7 +51,7 @@ test('an official asks for a certificate with his salary, HR issues it with a nu
 
   const sheet = (await owner.get(`${list}/${id}/print`)).text
   t.deepEqual(await htmlProblems(sheet), [])
-  t.regex(sheet, /<p>(<br>){4}<\/p>\s*<header class="letter">/, 'room for the garuda on the paper')
+  t.regex(sheet, /<div class="garuda-room"><\/div>\s*<header class="letter">/, 'room for the garuda on the paper')
   t.regex(sheet, /<p>(<br>){2}<\/p><p>\(นายวิชัย ปกครองดี\)/, 'room to sign')
   t.is((await owner.get(`${list}/${id}/print?as=word`)).status, 200)
 

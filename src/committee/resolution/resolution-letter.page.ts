@@ -17,7 +17,8 @@ import type {ResolutionLetterTable} from './tables.ts'
 
 const thai = translator('th')
 
-type Of = {resolution: ToldResolution; tasks: readonly ResolutionTaskTable[]; concerned: string}
+/** `head`: his title, where `concerned` is a unit. */
+type Of = {resolution: ToldResolution; tasks: readonly ResolutionTaskTable[]; concerned: string; head: string | null}
 
 const itemOf = ({itemId, meetingId}: ToldResolution) => itemAddress({id: itemId, meetingId})
 
@@ -30,7 +31,7 @@ const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldD
 
 /** `letter` null: a new letter to `concerned`, which lists the tasks that the meeting gave him. */
 export function letterFormPage(
-  {resolution, tasks, concerned, letter}: Of & {letter: ResolutionLetterTable | null},
+  {resolution, tasks, concerned, head, letter}: Of & {letter: ResolutionLetterTable | null},
   given: Given,
   {lang, t}: MeetingReader,
 ) {
@@ -70,7 +71,7 @@ export function letterFormPage(
           sentOn: letter.sentOn === null ? '' : formatDay(letter.sentOn, lang, 'numeric'),
         }
       : {
-          addressee: to,
+          addressee: head ?? to,
           text: draftText(tasks, to),
           signer: thai('resolutionLetter.signer', {committee: afterWord(resolution.committeeName)}),
         },

@@ -1,4 +1,6 @@
+import {unitNamed} from '../../personnel/index.ts'
 import {can} from '../../platform/access/ability.ts'
+import {officeNames, postOf} from '../../platform/decision/index.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
@@ -60,7 +62,10 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const {resolution, letter} = await letterOf(ctx, parts)
   const tasks = await tasksOf(parts.db, resolution.id)
   const concerned = (queryOf(ctx).to ?? '').slice(0, 255)
-  const page = letterFormPage({resolution, tasks, letter, concerned}, given, meetingReader(ctx, parts))
+  const unit = concerned === '' ? null : await unitNamed(parts.db, concerned)
+  const office = unit?.kind === 'province' ? 'governor' : 'unit-head'
+  const head = unit && postOf(office, await officeNames(parts, parts.db, unit.id))
+  const page = letterFormPage({resolution, tasks, letter, concerned, head}, given, meetingReader(ctx, parts))
   show(ctx, parts, 'form', page, given.status)
 }
 

@@ -34,7 +34,7 @@ test('an order over one person says it in a sentence, over several in a list tha
   const at = await drafted()
   await moved(at, (await official(1)).id)
   const alone = (await hr.get(`${at}/print`)).text
-  t.regex(alone, /<p>(<br>){4}<\/p>\s*<h2/, 'room for the garuda on the paper')
+  t.regex(alone, /<div class="garuda-room"><\/div>\s*<h2/, 'room for the garuda on the paper')
   t.regex(alone, /อาศัยอำนาจตาม มาตรา 53/)
   t.regex(alone, /ย้าย นายสมชาย ใจดี ตำแหน่ง นักวิชาการเงินและบัญชีชำนาญการ/)
   t.regex(alone, /ตั้งแต่วันที่ 1 กุมภาพันธ์ พ\.ศ\. 2570/)
