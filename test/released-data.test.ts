@@ -53,6 +53,8 @@ onceOf(test)('what the first released version stored opens whole', async (t) => 
     [],
     'nothing is missing',
   )
+  const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
+  t.deepEqual([copies.length, new Set(copies.map(({originId}) => originId)).size], [24, 12], 'two copies of each thing')
   const nobody = await serve(t, parts)
   for (const {account} of demoPeople) {
     const client = await signedIn(parts, nobody, account)

@@ -115,7 +115,8 @@ function itemOf(row: Grounded, read: GridRead, given: Given | null, t: Translate
       .filter((opinion) => opinion !== own)
       .map((opinion) => line(opinion.accountName, 'colleague', opinion.risk, cells(scoresOf(opinion), differs))),
     ...(last ? [line(t('risk.grid.lastYear', {year: last.fiscalYear}), 'last', last.risk, cells(last.means))] : []),
-    line(t('risk.grid.suggested'), 'suggested', null, cells(suggested)),
+    // a suggestion follows today's records, which those who scored a closed year did not have
+    ...(given ? [line(t('risk.grid.suggested'), 'suggested', null, cells(suggested))] : []),
   ]
   return {
     id: thing.id,
