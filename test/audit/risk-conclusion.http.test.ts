@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '../../src/compliance/index.ts'
 import {auditOffice} from '../support/audit-office.ts'
-import {idIn, item, planned, problemsOf, read, send} from '../support/audit-plans.ts'
+import {approval, idIn, item, planned, problemsOf, read, send} from '../support/audit-plans.ts'
 import {manyThings, scores, thing} from '../support/auditables.ts'
 
 const risk = '/audit/risk'
@@ -83,4 +83,18 @@ test('the rule on high risks is not met by an assessment that was concluded with
   await send(t, chief, `${plan}/items`, item({agency: id('สำนักงานคลังจังหวัดมุกดาหาร'), auditors}))
   for (const page of [plan, `${plan}/print`, `${risk}?year=2571`, `${risk}/print?year=2571`, '/audit?year=2571'])
     t.regex((await chief.client.get(page)).text, /ยังไม่มีคะแนน 12 จาก 13 เรื่อง/, page)
+})
+
+test('the governor signs a plan that tells of unscored subjects, and one that went up without telling', async (t) => {
+  const office = await planned(t)
+  const {parts, chief, governor, plan, propose} = office
+  await send(t, chief, `${plan}/items`, item(office))
+  const silent = await propose()
+  // as an earlier version proposed it
+  await parts.db.updateTable('riskAssessment').set({things: 3}).execute()
+  await send(t, governor, `${silent}/signature`, approval)
+  await send(t, chief, `${plan}/editions`, {reason: 'เลื่อนเดือน'})
+  const telling = await propose()
+  t.regex((await governor.client.get(telling)).text, /การประเมินยังไม่ครบ/)
+  await send(t, governor, `${telling}/signature`, approval)
 })

@@ -48,6 +48,10 @@ test.serial('two auditors score 13 subjects at once, each with one key for a sco
   await chief.getByText('บันทึกคะแนนแล้ว').waitFor()
   t.deepEqual(await chief.locator('.scoring mark').allInnerTexts(), ['≠ 3'])
   t.deepEqual(await axe(chief), [])
+  const governor = await as('governor')
+  await governor.goto(grid)
+  t.is(await governor.locator('.scoring mark').count(), 2, 'who only reads sees both sides')
+  t.deepEqual(await axe(governor), [])
 })
 
 test.serial('arrows and Enter move, Space takes the suggestion, and a second tab is told', async (t) => {

@@ -113,6 +113,7 @@ function itemOf(row: Grounded, read: GridRead, given: Given | null, t: Translate
   const lines = [
     ...opinions
       .filter((opinion) => opinion !== own)
+      .sort((a, b) => (a.accountId < b.accountId ? -1 : 1))
       .map((opinion) => line(opinion.accountName, 'colleague', opinion.risk, cells(scoresOf(opinion), differs))),
     ...(last ? [line(t('risk.grid.lastYear', {year: last.fiscalYear}), 'last', last.risk, cells(last.means))] : []),
     // a suggestion follows today's records, which those who scored a closed year did not have
