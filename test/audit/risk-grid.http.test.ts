@@ -149,13 +149,12 @@ test('last year stands beside the scores, and what others found raises the sugge
   const found = await send(t, chief, '/audit/findings/others', {
     ...{source: 'state-audit-office', sourceLetter: 'ตผ 1', issuedOn: '4/1/2570', dueOn: '4/3/2570', severity: 'สูง'},
     ...{title: 'ถนนบางกว่าแบบ', conditionFound: 'บางกว่าแบบ', recommendation: 'เรียกเงินคืน'},
-    ...{agencyId: agency, damage: '250,000', toReturn: '200,000'},
+    ...{agencyId: agency, auditableId: idIn(road), damage: '250,000', toReturn: '200,000'},
   })
   const amend = (changes: Partial<FindingTable>) =>
     inWork(parts, chief.caller, async (work) =>
       findings.change(work, await findings.locked(work, idIn(found), null), changes),
     )
-  await amend({auditableId: idIn(road)})
   t.regex((await rowOf(chief, copy, 2572)).track, /หน่วยตรวจอื่นพบในเรื่องนี้ 1 ข้อ \(250,000 บาท\)$/)
   t.regex((await rowOf(chief, well, 2572)).track, /หน่วยตรวจอื่นพบทั้งหน่วยงาน 1 ข้อ \(250,000 บาท\)$/)
   t.deepEqual(await Promise.all([copy, well, land].map(suggested)), ['3 3 3 3 3', '3 3 2 3 3', '– 2 1 1 –'])
