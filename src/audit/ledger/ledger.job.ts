@@ -17,6 +17,7 @@ import {tally} from './tally.ts'
 const worker = new URL('./read-rows.worker.ts', import.meta.url)
 /** A thread that may have less collects its garbage sooner. */
 const workerMb = 256
+const piecesAtOnce = 4
 /** The share of the progress bar for reading the file. */
 const reading = 0.6
 
@@ -31,10 +32,13 @@ export const readLedger: JobRunner = async (parts, run) => {
   const problems = problemsOf(read)
   const isWhole = problems.length === 0 && openQuestions(read.reading).length === 0
   const tallied = tally(ledger.id, read)
-  for (const [at, piece] of isWhole ? read.pieces.entries() : []) {
+  for (let at = 0; isWhole && at < read.pieces.length; at += piecesAtOnce) {
     if (signal.aborted) return null
     progress(reading + ((1 - reading) * at) / read.pieces.length, {key: 'ledger.doing.storing'})
-    const rows = unpack<RowRead>(piece).map(tallied.add)
+    const rows = read.pieces
+      .slice(at, at + piecesAtOnce)
+      .flatMap((piece) => unpack<RowRead>(piece))
+      .map(tallied.add)
     await inWork(parts, caller, (work) => insertRows(work.db, rows))
   }
   const remarks = [...read.reading.remarks, ...(isWhole ? tallied.remarks() : [])]

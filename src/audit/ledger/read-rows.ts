@@ -1,6 +1,6 @@
 // Makes the rows of a ledger of those of its table. None is dropped: what cannot be read stays empty, and is kept as text.
 import {type Sheet, textOf} from '../../platform/sheets/cell.ts'
-import {pack} from '../../platform/sheets/packed-rows.ts'
+import {pack, packedAtOnce} from '../../platform/sheets/packed-rows.ts'
 import {readLargeTable} from '../../platform/table/read-large-table.ts'
 import type {Answers, Reading} from '../../platform/table/reading.ts'
 import type {TableRow} from '../../platform/table/rows.ts'
@@ -18,8 +18,6 @@ export type RowsAsked = {kind: LedgerKind; answers: Answers; today: Day}
 /** `pieces` are packed `RowRead`. `turned`: columns that are written as negative throughout, which no row mends. */
 export type RowsRead = {reading: Reading; fields: LedgerField[]; turned: ('credit' | 'amount')[]; pieces: Uint8Array[]}
 
-const rowsAtOnce = 1000
-
 /** @throws Refusal too-large */
 export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsAsked): RowsRead {
   const form = ledgerForm(kind)
@@ -31,7 +29,7 @@ export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsA
     const row = rowOf(read)
     if (row.credit) signs.credit.add(Math.sign(row.credit))
     if (row.amount) signs.amount.add(Math.sign(row.amount))
-    if (rows.push(row) < rowsAtOnce) return
+    if (rows.push(row) < packedAtOnce) return
     pieces.push(pack(rows))
     rows = []
   })

@@ -7,9 +7,14 @@ import {type RowsAsked, type RowsRead, readRows} from './read-rows.ts'
 
 const most = {...limits, rows: mostLedgerRows + rowsBeside, unpackedRows: 1000}
 
-await answer<RowsAsked & {bytes: Uint8Array}, never, RowsRead>(async ({bytes, ...asked}) => {
-  const sheets = await parseSheets(bytes, most).catch((error) => {
-    throw error.told?.key === 'sheet.tooManyRows' ? tooManyRows(mostLedgerRows) : error
-  })
-  return readRows(sheets, asked)
-})
+await answer<RowsAsked & {bytes: Uint8Array<ArrayBuffer>}, never, RowsRead>(
+  async ({bytes, ...asked}) => {
+    const sheets = await parseSheets(bytes, most).catch((error) => {
+      throw error.told?.key === 'sheet.tooManyRows' ? tooManyRows(mostLedgerRows) : error
+    })
+    // gives its memory back now
+    bytes.buffer.transfer(0)
+    return readRows(sheets, asked)
+  },
+  ({pieces}) => pieces.map(({buffer}) => buffer as ArrayBuffer),
+)

@@ -20,6 +20,10 @@ async function read(ctx: ParameterizedContext<State>, fileMegabytes: number): Pr
   if (kind === 'multipart') {
     const {readMultipart} = await import('./multipart.ts')
     Object.assign(ctx.state, await readMultipart(ctx, fileMegabytes))
+    // left to itself, the memory of a large file is given back only minutes later
+    ctx.res.once('finish', () => {
+      for (const {bytes} of ctx.state.uploads) (bytes.buffer as ArrayBuffer).transfer(0)
+    })
   } else if (kind === 'json') ctx.state.body = fromJson(await readText(ctx))
   else if (kind === 'urlencoded') ctx.state.body = fromForm(await readText(ctx))
   else if (ctx.request.length) throw new Refusal('bad-request', {key: 'refusal.bodyKind'})

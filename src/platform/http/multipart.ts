@@ -54,11 +54,11 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
         stream.resume()
         return
       }
-      const chunks: Buffer[] = []
-      stream.on('data', (chunk: Buffer) => large.length === 0 && chunks.push(chunk))
+      const gathered = gathering(megabytes * 1024 * 1024)
+      stream.on('data', (chunk: Buffer) => large.length === 0 && gathered.add(chunk))
       stream.on('limit', () => large.push({field, name}))
       stream.on('end', () => {
-        if (name && large.length === 0) uploads.push({field, name, bytes: Buffer.concat(chunks)})
+        if (name && large.length === 0) uploads.push({field, name, bytes: gathered.whole()})
       })
     })
     parser.on('filesLimit', () => stop(tooMany(beyond)))
@@ -69,6 +69,19 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
     parser.on('error', () => stop(new Refusal('bad-request', {key: 'refusal.bodyMultipart'})))
     ctx.req.pipe(parser)
   })
+}
+
+/** Memory that grows in place and is given back at once: a list of pieces would stay beside the whole for long. */
+function gathering(most: number) {
+  const grown = new ArrayBuffer(0, {maxByteLength: most})
+  return {
+    add(piece: Uint8Array): void {
+      const at = grown.byteLength
+      grown.resize(at + piece.length)
+      new Uint8Array(grown).set(piece, at)
+    },
+    whole: () => Buffer.from(grown.transferToFixedLength()),
+  }
 }
 
 function parserOf(ctx: Context, megabytes: number, stop: (refusal: unknown) => void) {

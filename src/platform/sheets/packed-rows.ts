@@ -3,13 +3,15 @@ import {constants, zstdCompressSync, zstdDecompressSync} from 'node:zlib'
 import type {Merge, Row, Sheet} from './cell.ts'
 import {withoutHidden} from './merged-cells.ts'
 
+export const packedAtOnce = 250
+
 const quickly = {params: {[constants.ZSTD_c_compressionLevel]: 1}}
 
 /** A copy, because what is compressed lies in a larger piece of memory, which would stay with it. */
 export const pack = (items: readonly unknown[]): Uint8Array =>
-  new Uint8Array(zstdCompressSync(Buffer.from(JSON.stringify(items), 'utf16le'), quickly))
+  new Uint8Array(zstdCompressSync(JSON.stringify(items), quickly))
 
-export const unpack = <Item>(bytes: Uint8Array): Item[] => JSON.parse(zstdDecompressSync(bytes).toString('utf16le'))
+export const unpack = <Item>(bytes: Uint8Array): Item[] => JSON.parse(zstdDecompressSync(bytes).toString())
 
 /** The rows of a sheet that lie between two of its rows, packed or not. */
 export function* rowsBetween(sheet: Sheet, after: number, before: number): Generator<Row, undefined> {

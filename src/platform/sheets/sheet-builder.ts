@@ -2,7 +2,7 @@
 import type {Cell, Merge, Packed, Row, Sheet} from './cell.ts'
 import {corrupt, type Limits, lastRow, tooManyColumns, tooManyRows, tooManySheets} from './limits.ts'
 import {withoutHidden} from './merged-cells.ts'
-import {pack} from './packed-rows.ts'
+import {pack, packedAtOnce} from './packed-rows.ts'
 
 /** One for a file. For each sheet: the cells of a row, `endRow`, and so on, then `endSheet`. */
 export class SheetBuilder {
@@ -43,7 +43,7 @@ export class SheetBuilder {
       if (hidden) ended.hidden = true
       if (this.#struck) ended.struck = true
       if (this.#rows.length < this.#most.unpackedRows) this.#rows.push(ended)
-      else if (this.#further.push(ended) >= this.#most.unpackedRows) this.#pack()
+      else if (this.#further.push(ended) >= Math.min(packedAtOnce, this.#most.unpackedRows)) this.#pack()
     }
     this.#cells.length = 0
     this.#struck = false

@@ -58,12 +58,13 @@ const outOfMemory = () => new Refusal('too-large', {key: 'sheet.memory'})
 /** Called by a worker's module: runs its task on the input it was started with. */
 export async function answer<Input, Piece, Result>(
   task: (input: Input, send: (piece: Piece) => void) => Promise<Result>,
+  handed: (result: Result) => ArrayBuffer[] = () => [],
 ): Promise<void> {
   if (!parentPort) throw new Error('answer() belongs into a worker')
   const port = parentPort
   try {
     const result = await task(workerData, (piece) => port.postMessage({piece}))
-    port.postMessage({result})
+    port.postMessage({result}, handed(result))
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     port.postMessage({refused: {kind: error.kind, told: error.told}})

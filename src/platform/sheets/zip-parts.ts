@@ -17,7 +17,8 @@ export type Parts = {
 const stored = 0
 const deflated = 8
 const mostParts = 10_000
-const pieceBytes = 256 * 1024
+/** The text of a larger piece would be no ordinary object, and stay in memory longer. */
+const pieceBytes = 48 * 1024
 
 /** Opens a zip file. Nothing is inflated before it is read. */
 export async function openParts(bytes: Uint8Array, mostInflated: number): Promise<Parts> {
