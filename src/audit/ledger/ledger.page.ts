@@ -16,6 +16,9 @@ import type {LedgerRowTable, LedgerTable} from './tables.ts'
 
 export const rowsShown = 50
 
+/** These stay on one line. */
+const whole = ['number', 'day', 'dueOn']
+
 type Read = {
   engagement: {id: string; title: string}
   ledger: LedgerTable
@@ -86,7 +89,12 @@ function rowsOf({ledger, rows, asked}: Read, {lang, t}: PageReader) {
     columns: columns.map(({label, isNumber}) => ({label, isNumber})),
     items: rows.slice(0, rowsShown).map((row) => ({
       line: row.line,
-      cells: columns.map(({label, isNumber, of}) => ({label, isNumber, text: of(row)})),
+      cells: columns.map(({field, label, isNumber, of}) => ({
+        label,
+        isNumber,
+        isWhole: whole.includes(field),
+        text: of(row),
+      })),
     })),
     pager: {more: next !== null || first !== null, first, next},
   }

@@ -50,6 +50,8 @@ export function ledgerRoutes(router: Routes, parts: Parts): void {
     submit: async (ctx) => {
       const ledger = await ledgerToWrite(ctx, parts)
       const tie = readForm(tieOf(ledger), ctx.state.body)
+      // it cannot be undone, so a meaning that was chosen must have taken effect
+      if (((await sentOf(parts, ledger.id))?.draft ?? '{}') !== '{}') throw conflict('ledger.problem.chosenNotRead')
       const location = ledgerAddress(ledger)
       await inWork(parts, callerOf(ctx), (work) => confirmLedger(work, ledger, tie).then(() => location))
       return {location, said: {key: 'ledger.said.confirmed'}}

@@ -37,7 +37,7 @@ export function rowColumns(ledger: Shown, lang: Lang, t: Translate): RowColumn[]
       const text = row.unread && JSON.parse(row.unread)[field]
       return typeof text === 'string' ? t('ledger.unreadCell', {text}) : ''
     }
-    if (typeof value === 'number') return formatBaht(value)
+    if (typeof value === 'number') return formatBaht(value) + (value % 100 === 0 ? '.00' : '')
     return field === 'day' || field === 'dueOn' ? formatDay(value, lang, 'short') : value
   }
   return [

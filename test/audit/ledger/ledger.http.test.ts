@@ -78,6 +78,10 @@ test.serial('a ledger waits for its answers, is read again with them, and can be
   t.like(await page(address), {state: 'read', total: 600})
 
   const seen = String((await page(`${address}/confirmation`)).form.version)
+  const {action, form, columns} = (await page(address)).reading
+  await client.post(`${action}/draft`, {version: String(form.version), [columns[2].field.name]: 'description'})
+  const early = await client.post(`${address}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
+  t.regex(early.text, /ยังไม่ได้ใช้/)
   await answerAt(client, address, {ผู้รับเงิน: 'description'})
   await runJobs(parts)
   t.is(await stored(), 3)
