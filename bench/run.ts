@@ -2,7 +2,18 @@
 import {spawnSync} from 'node:child_process'
 import {join} from 'node:path'
 
-const measures = ['start', 'pages', 'my-work', 'officials-list', 'change', 'workbook', 'rules', 'compliance', 'import']
+const measures = [
+  'start',
+  'pages',
+  'my-work',
+  'officials-list',
+  'change',
+  'workbook',
+  'rules',
+  'compliance',
+  'import',
+  'ledger',
+]
 
 for (const measure of measures) {
   process.stdout.write(`\n── ${measure}\n`)

@@ -1,0 +1,125 @@
+// Compares a ledger of 500,000 payments, from its upload to all tests and a sample, with reading its workbook and one
+// pass in plain SQL. Meanwhile it asks the server for a page again and again.
+import {execFileSync, spawn} from 'node:child_process'
+import {once} from 'node:events'
+import {mkdtempSync, rmSync} from 'node:fs'
+import {join} from 'node:path'
+import {setTimeout as pause} from 'node:timers/promises'
+import {sql} from 'kysely'
+import {openDatabase} from '../src/platform/db/dialect.ts'
+import {migrate} from '../src/platform/db/migrator.ts'
+import {limits} from '../src/platform/sheets/limits.ts'
+import {parseSheets} from '../src/platform/sheets/parse-sheet.ts'
+import {bangkokDay} from '../src/platform/thai/day.ts'
+import {partsOn} from '../test/support/app.ts'
+import {person} from '../test/support/people.ts'
+import {province} from '../test/support/province.ts'
+import {engagementAt} from '../test/support/working-papers.ts'
+import {paymentsWorkbook} from './payments-workbook.ts'
+import {report, startFlags} from './ratio.ts'
+
+const count = Number(process.argv[2] ?? 500_000)
+// on the disk that the real database would use, not in memory
+const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
+const url = `sqlite:${join(folder, 'bench.db')}`
+
+type Page = {location: string; progress?: object; running?: object; rowCount: number; form: {version: number}}
+
+async function timed(act: () => Promise<unknown>): Promise<number> {
+  const from = performance.now()
+  await act()
+  return performance.now() - from
+}
+
+/** An engagement in fieldwork, and the session of its chief auditor. */
+async function office() {
+  const db = openDatabase(url)
+  await migrate(db)
+  const parts = partsOn(db, {today: bangkokDay(new Date().toISOString())})
+  const {id} = await province(parts)
+  const {cookie} = await person(parts, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
+  const engagement = await engagementAt(parts, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  await db.destroy()
+  return {cookie, ledgers: `/audit/engagements/${engagement}/ledgers`}
+}
+
+async function throughPages(bytes: Buffer) {
+  const {cookie, ledgers} = await office()
+  const server = spawn(process.execPath, [...startFlags, 'src/main.ts'], {
+    env: {...process.env, DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'error'},
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  const [origin = ''] = /http:\/\/[^/\s]+/.exec(String(await once(server.stdout, 'data'))) ?? []
+  const headers = {cookie, origin, accept: 'application/json'}
+  async function ask(path: string, fields?: Record<string, string | File>) {
+    const body = new FormData()
+    for (const [name, value] of Object.entries(fields ?? {})) body.append(name, value)
+    const answer = await fetch(origin + path, {headers, redirect: 'manual', ...(fields && {method: 'POST', body})})
+    if (answer.status >= 400) throw new Error(`${path}: ${await answer.text()}`)
+    const location = answer.headers.get('location')
+    return (location ? {location} : await answer.json()) as Page
+  }
+  const waits: number[] = []
+  let mb = 0
+  /** Asks for a page until its job is done. */
+  async function finished(path: string) {
+    for (;;) {
+      const from = performance.now()
+      const page = await ask(path)
+      waits.push(performance.now() - from)
+      mb = Math.max(mb, Number(execFileSync('ps', ['-o', 'rss=', '-p', String(server.pid)])) / 1024)
+      if (!page.progress && !page.running) return page
+      await pause(200)
+    }
+  }
+  try {
+    await finished(ledgers)
+    waits.length = 0
+    let ledger = ''
+    const reading = await timed(async () => {
+      const file = new File([bytes as Uint8Array<ArrayBuffer>], 'payments.xlsx')
+      ledger = (await ask(`${ledgers}/new`, {kind: 'payments', title: 'รายการจ่าย', file})).location
+      const {rowCount} = await finished(ledger)
+      if (rowCount !== count) throw new Error(`${rowCount} payments arrived`)
+    })
+    const {version} = (await ask(`${ledger}/confirmation`)).form
+    await ask(`${ledger}/confirmation`, {version: String(version), differenceReason: 'ไม่มียอดคุม'})
+    const testing = await timed(async () => {
+      await ask(`${ledger}/tests`, {})
+      await finished(`${ledger}/tests`)
+      await ask(`${ledger}/samples`, {kind: 'monetary', size: '200'})
+    })
+    return {reading, testing, mb, slowest: Math.max(...waits)}
+  } finally {
+    server.kill()
+    await once(server, 'exit')
+  }
+}
+
+async function plainly(bytes: Buffer) {
+  const reading = await timed(() => parseSheets(bytes, {...limits, rows: count + 1}))
+  const db = openDatabase(url)
+  const pass = await timed(() => sql`select party, count(*), sum(amount) from ledger_row group by party`.execute(db))
+  await db.destroy()
+  return {reading, pass}
+}
+
+try {
+  const bytes = await paymentsWorkbook(count)
+  const {reading, testing, mb, slowest} = await throughPages(bytes)
+  const plain = await plainly(bytes)
+  const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
+  const detail = `${count} payments in ${Math.round(bytes.length / 2 ** 20)} MB`
+  for (const [what, ms] of Object.entries({'reading and storing a ledger': reading, 'all tests and a sample': testing}))
+    report({
+      name: `${what} / reading its cells and one pass in SQL`,
+      ratio: ms / (plain.reading + plain.pass),
+      limit: 3,
+      atLeast: false,
+      detail: `${seconds(ms)}, ${seconds(plain.reading)} + ${seconds(plain.pass)}`,
+    })
+  report({name: 'the slowest page meanwhile, ms', ratio: slowest, limit: 500, atLeast: false, detail})
+  report({name: 'peak memory of the server in MB', ratio: mb, limit: 300, atLeast: false, detail})
+} finally {
+  rmSync(folder, {recursive: true, force: true})
+}
