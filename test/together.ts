@@ -2,7 +2,11 @@
 import {registerHooks} from 'node:module'
 import {relative} from 'node:path'
 import {fileURLToPath, pathToFileURL} from 'node:url'
+import fc from 'fast-check'
 import {declareAll} from './support/collected.ts'
+
+// the same cases in every run; a file that is run alone tries new ones
+fc.configureGlobal({seed: 2570})
 
 const own = 'tests-of:'
 const collected = JSON.stringify(new URL('support/collected.ts', import.meta.url))

@@ -45,7 +45,8 @@ test('limits hold for text too', (t) => {
 
 test('what is written is read back the same, and holds no formula', async (t) => {
   const text = fc.oneof(
-    fc.string({unit: 'grapheme', minLength: 1}),
+    // U+FFFD stands for a damaged byte
+    fc.string({unit: 'grapheme', minLength: 1}).filter((each) => !each.includes('\ufffd')),
     fc.constantFrom('=1+1', "'=1+1", "'", 'a,=b', '+66', '-', '@x', '\ta', '"', 'a\r\nb'),
   )
   await fc.assert(
