@@ -162,6 +162,7 @@ function factsOf(finding: FindingRow, {lang, t}: PageReader) {
     ...(finding.state === 'issued' && finding.responseDueOn !== null
       ? [fact('auditee.notice.responseDueOn', day(finding.responseDueOn))]
       : []),
+    ...(finding.replyDueOn === null ? [] : [fact('finding.field.replyDueOn', day(finding.replyDueOn))]),
     fact('auditee.finding.owner', finding.owner),
     fact('auditee.finding.dueOn', day(finding.dueOn), {
       note: finding.extensionAskedOn === null ? null : t('auditee.finding.extensionWaits'),

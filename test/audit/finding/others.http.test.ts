@@ -21,6 +21,7 @@ test('a letter stands on the board with its number, its money and the reply that
   t.true((await read(governor, '/')).awaits.some(({href}: {href: string}) => href === '/audit/findings?what=reply'))
   for (const page of ['/audit/findings?lang=en', '/audit/findings?lang=th', finding])
     t.is((await governor.client.get(page)).status, 200)
+  t.regex((await head.client.get(`/audits/findings/${idIn(finding)}`)).text, /กำหนดตอบหนังสือ<\/dt><dd>4 มกราคม/)
   const [scan] = (await read(auditor, finding)).files
   t.deepEqual([(await governor.client.get(scan.href)).status, (await head.client.get(scan.href)).status], [200, 404])
   const less = await auditor.client.post(
