@@ -72,7 +72,7 @@ export function matrixTested({story, ids, kit, put, reaches}: Telling): void {
     const rows = await matrixOf(work.db, ids.engagement)
     for (const [at, [, result]] of matrices[story.kit].slice(0, done ? undefined : 1).entries()) {
       const {id = '', version = 0} = rows.find((row) => row.id === ids.risks[at]) ?? {}
-      const resultNote = kit.procedures[at]?.result ?? untested
+      const resultNote = kit.procedures[at]?.result.replace(' รายละเอียดตามข้อตรวจพบ', '') ?? untested
       if (result !== 'none') await recordResult(work, ids.engagement, id, {result, resultNote, version})
     }
     for (const [at, {paper}] of story.findings.entries())

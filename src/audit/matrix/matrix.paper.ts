@@ -10,13 +10,15 @@ const words = translator('th')
 type Read = Pick<EngagementFile, 'matrix' | 'findings'>
 
 const stacked = (...lines: (string | null | false)[]) => cell(lines.filter(Boolean).join('\n') || '-')
-const listed = (label: string, numbers: readonly number[]) => numbers.length > 0 && `${label} ${numbers.join(', ')}`
+/** Thai has no full stop to tell one part of a cell from the next. */
+const beside = (said: string | null) => said && `(${said})`
+const listed = (label: string, numbers: readonly number[]) => numbers.length > 0 && `(${label} ${numbers.join(', ')})`
 
-const findingsSaid = (row: MatrixRow, findings: Read['findings']) =>
-  listed(
-    'ข้อตรวจพบที่',
-    findingsOn(row, findings).map(({number}) => number),
-  )
+function resultCell(row: MatrixRow, standing: Standing, findings: Read['findings']) {
+  const numbers = findingsOn(row, findings).map(({number}) => number)
+  const said = [words(`matrix.standing.${standing}`), noteOf(row)].filter(Boolean).join(': ')
+  return stacked(said, listed('ข้อตรวจพบที่', numbers))
+}
 
 /** `results`: with what the tests showed, and the findings of these that hang on each row. Null for the plan. */
 export function matrixBlocks(
@@ -24,16 +26,15 @@ export function matrixBlocks(
   results: Pick<Read, 'findings'> | null,
 ): PaperBlock[] {
   const numbers = (row: MatrixRow) => procedures.flatMap(({id}, at) => (row.procedureIds.includes(id) ? at + 1 : []))
-  const head = ['เรื่องและวัตถุประสงค์', 'ความเสี่ยง', 'การควบคุม', 'วิธีทดสอบ', ...(results ? ['ผลการทดสอบ'] : [])]
+  const head = ['เรื่องและวัตถุประสงค์', 'ความเสี่ยง', 'ระดับ', 'การควบคุม', 'วิธีทดสอบ', ...(results ? ['ผลการทดสอบ'] : [])]
   const rows = matrix.map((row) => [
     figure(String(row.number)),
-    stacked(row.subject, row.objective),
-    stacked(row.risk, `โอกาส ${row.likelihood} × ผลกระทบ ${row.impact}`, `ระดับ${levelBadge(row, words).label}`),
-    stacked(row.control ?? words('matrix.standing.no-control'), controlSaid(row, words)),
+    stacked(row.subject, `วัตถุประสงค์: ${row.objective}`),
+    stacked(row.risk),
+    stacked(levelBadge(row, words).label, `โอกาส ${row.likelihood}`, `ผลกระทบ ${row.impact}`),
+    stacked(row.control ?? words('matrix.standing.no-control'), beside(controlSaid(row, words))),
     stacked(row.test, listed('แนวการตรวจสอบข้อ', numbers(row))),
-    ...(results
-      ? [stacked(words(`matrix.standing.${standingOf(row)}`), noteOf(row), findingsSaid(row, results.findings))]
-      : []),
+    ...(results ? [resultCell(row, standingOf(row), results.findings)] : []),
   ])
   return [{kind: 'table', head: [figure('ที่'), ...head.map(cell)], rows}, text(words('matrix.levels', levelsFrom))]
 }
@@ -70,7 +71,7 @@ export function gapBlocks({matrix, findings}: Read): PaperBlock[] {
   const rows = gapsOf(matrix).map((row) => [
     stacked(row.risk, `(ความเสี่ยง${words(`matrix.levelName.${levelOf(row).level}`)})`),
     stacked(row.control),
-    stacked(words(`matrix.standing.${reportedStanding(row)}`), noteOf(row), findingsSaid(row, findings)),
+    resultCell(row, reportedStanding(row), findings),
   ])
   const table: PaperBlock = {kind: 'table', head: ['ความเสี่ยง', 'การควบคุม', 'ช่องว่างที่พบ'].map(cell), rows}
   return [heading('ผลการประเมินความเสี่ยงและการควบคุม'), text(summaryOf(matrix)), ...(rows.length > 0 ? [table] : [])]
