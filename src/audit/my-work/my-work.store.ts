@@ -121,5 +121,29 @@ export const answersThatCame = (me: Me) =>
     .orderBy('answer.id')
     .execute()
 
+/** Proposed editions of findings: all for the head of the unit, and for others those they might be the second person of. */
+export const editionsProposed = ({db, ability, accountId}: Me) =>
+  db
+    .selectFrom('findingEdition')
+    .innerJoin('finding', 'finding.id', 'findingEdition.findingId')
+    .innerJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .select([
+      'findingEdition.id',
+      'findingEdition.kind',
+      'proposedOn',
+      'finding.title',
+      'engagement.title as engagementTitle',
+    ])
+    .where('findingEdition.state', '=', 'proposed')
+    .where(visible(ability, 'draft', 'Finding', 'finding'))
+    .where((where) =>
+      where.or([
+        visible(ability, 'issue', 'Finding', 'finding'),
+        where.and([where('proposedBy', '<>', accountId), where('engagement.reportDecidedOn', 'is', null)]),
+      ]),
+    )
+    .orderBy('findingEdition.id')
+    .execute()
+
 export const repliesDue = ({db, ability}: Me) =>
   owingReply(db, ability).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']).execute()

@@ -4,6 +4,7 @@ import type {Parts, Task} from '../../platform/slice.ts'
 import {bangkokDay} from '../../platform/thai/day.ts'
 import type {Caller} from '../../platform/work.ts'
 import {engagementAddress} from '../engagement/engagement.ts'
+import {editionAddress} from '../finding/edition/edition.ts'
 import {findingAddress} from '../finding/finding.ts'
 import {handsOf, paperAddress} from '../paper/working-paper.ts'
 import {programmeAddress} from '../programme/procedure.ts'
@@ -11,6 +12,7 @@ import {tortsOf} from '../tort/tort.store.ts'
 import {tortAddress} from '../tort/tort.ts'
 import {
   answersThatCame,
+  editionsProposed,
   engagementsLed,
   type Me,
   openNotes,
@@ -23,7 +25,9 @@ export async function tasks({db, clock}: Parts, {actor, ability}: Caller): Promi
   const {accountId, officialId} = actor
   if (accountId === null || !canSome(ability, 'work', 'Engagement')) return []
   const me = {db, ability, accountId, officialId: officialId ?? '', today: clock.today()}
-  return (await Promise.all([replies, answers, notes, procedures, engagements, torts].map((kind) => kind(me)))).flat()
+  return (
+    await Promise.all([replies, answers, editions, notes, procedures, engagements, torts].map((kind) => kind(me)))
+  ).flat()
 }
 
 const say = (key: string, values: Record<string, string> = {}) => ({key: `myWork.${key}`, values})
@@ -75,6 +79,16 @@ async function answers(me: Me): Promise<Task[]> {
     href: `${findingAddress(id)}#follow-up`,
     dueOn: null,
     cameOn: confirmedOn ?? me.today,
+  }))
+}
+
+async function editions(me: Me): Promise<Task[]> {
+  return (await editionsProposed(me)).map(({id, kind, title, engagementTitle, proposedOn}) => ({
+    label: say(kind, {title}),
+    about: say('within', {title: engagementTitle}),
+    href: editionAddress(id),
+    dueOn: null,
+    cameOn: proposedOn,
   }))
 }
 

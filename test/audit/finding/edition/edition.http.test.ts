@@ -19,7 +19,10 @@ test('an amendment reaches the agency once a second person issues it, with what 
   t.is((await contact.client.get(edition)).status, 404)
   t.regex(await blocks(), /รอสอบทาน 1 ข้อ/)
   for (const who of [auditor, governor]) t.is((await who.client.post(`${edition}/issue`, {version: '1'})).status, 403)
+  const waitsFor = async ({client}: typeof chief) => (await client.get('/')).text.includes(edition)
+  t.deepEqual(await Promise.all([chief, auditor, governor].map(waitsFor)), [true, false, false])
   await office.issues(edition)
+  t.false(await waitsFor(chief))
   t.is((await chief.client.post(`${edition}/issue`, {version: '1'})).status, 409, 'in a second tab')
   t.like(await rowOf(id), {edition: 2, number: 1, state: 'issued', toReturn: 900_000, issuedOn: '2027-01-10'})
   const [shown] = (await read(contact, theirs)).editions
