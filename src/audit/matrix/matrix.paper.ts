@@ -2,12 +2,13 @@
 import {cell, figure, heading, type PaperBlock, text} from '../../platform/decision/index.ts'
 import {translator} from '../../platform/messages/index.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {FindingTable} from '../finding/tables.ts'
 import {gapsOf, levelOf, levelsFrom, type MatrixRow, type Standing, standingOf} from './matrix.ts'
 import {controlSaid, findingsOn, levelBadge, noteOf} from './matrix-words.ts'
 
 const words = translator('th')
 
-type Read = Pick<EngagementFile, 'matrix' | 'findings'>
+type Read = Pick<EngagementFile, 'matrix'> & {findings: readonly FindingTable[]}
 
 const stacked = (...lines: (string | null | false)[]) => cell(lines.filter(Boolean).join('\n') || '-')
 /** Thai has no full stop to tell one part of a cell from the next. */
