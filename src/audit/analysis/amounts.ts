@@ -1,10 +1,10 @@
 // Tests of the amounts of rows.
 import type {Hit, Terms} from './analysis.ts'
-import {at, type Book, type LedgerTest, purchases, rowsWhere, runs, transactions} from './book.ts'
+import {type Book, type LedgerTest, purchases, rowsWhere, runs, transactions} from './book.ts'
 import {isPaid} from './doubles.ts'
 
 const amountsWhere = (book: Book, is: (amount: number) => boolean) => ({
-  hits: rowsWhere(book, (line) => is(at(book.amount, line))),
+  hits: rowsWhere(book, (line) => is(book.amount[line]!)),
 })
 
 export const roundSums: LedgerTest = {
@@ -36,7 +36,7 @@ export const splitting: LedgerTest = {
   defaults: ({limit}) => ({limit, least: Math.ceil(limit / 10), days: 7}),
   async find(book, terms) {
     const {party, day, amount} = book
-    const isPiece = (line: number) => at(amount, line) >= terms.least && at(amount, line) <= terms.limit
+    const isPiece = (line: number) => amount[line]! >= terms.least && amount[line]! <= terms.limit
     const parties = runs(await book.sorted([party, day], isPiece), (a, b) => party[a] === party[b])
     return {hits: parties.flatMap((lines) => splits(book, lines, terms))}
   },
@@ -45,12 +45,12 @@ export const splitting: LedgerTest = {
 /** From each purchase on, those of the next `days`, if together they pass the limit. No purchase is in two hits. */
 function* splits({day, amount}: Book, lines: Int32Array, {limit, days}: Terms): Generator<Hit> {
   for (let start = 0, end = 0, sum = 0; start < lines.length; ) {
-    const last = at(day, at(lines, start)) + days
-    while (end < lines.length && at(day, at(lines, end)) <= last) sum += at(amount, at(lines, end++))
+    const last = day[lines[start]!]! + days
+    while (end < lines.length && day[lines[end]!]! <= last) sum += amount[lines[end++]!]!
     if (sum > limit) {
       yield {lines: lines.subarray(start, end), note: {over: sum - limit}}
       ;[start, sum] = [end, 0]
-    } else sum -= at(amount, at(lines, start++))
+    } else sum -= amount[lines[start++]!]!
   }
 }
 
@@ -70,8 +70,8 @@ export const unusual: LedgerTest = {
     )
     return {
       hits: parties.flatMap(function* (lines) {
-        const median = at(amount, at(lines, (lines.length - 1) >> 1))
-        for (const line of lines) if (at(amount, line) > median * times) yield {lines: [line], note: {median}}
+        const median = amount[lines[(lines.length - 1) >> 1]!]!
+        for (const line of lines) if (amount[line]! > median * times) yield {lines: [line], note: {median}}
       }),
     }
   },
@@ -84,7 +84,7 @@ export const oneTime: LedgerTest = {
   async find(book, {least}) {
     const {party, amount} = book
     const parties = runs(await book.sorted([party], isPaid(book)), (a, b) => party[a] === party[b], 1)
-    const once = parties.filter((lines) => lines.length === 1 && at(amount, at(lines, 0)) >= least)
+    const once = parties.filter((lines) => lines.length === 1 && amount[lines[0]!]! >= least)
     return {hits: once.map((lines) => ({lines}))}
   },
 }

@@ -1,6 +1,6 @@
 // Tests of balances, and of debits against credits.
 import {arabicDigits} from '../../platform/thai/digits.ts'
-import {at, countWhere, type LedgerTest, remarkOn, rowsWhere} from './book.ts'
+import {countWhere, type LedgerTest, remarkOn, rowsWhere} from './book.ts'
 import {byNumber} from './numbers.ts'
 
 /** Assets and expenses stand on the debit side; liabilities, equity and revenue on the credit side. */
@@ -23,8 +23,8 @@ export const abnormalBalances: LedgerTest = {
     return {
       hits: rowsWhere(
         book,
-        (line) => at(book.side, line) * at(book.amount, line) < 0,
-        (line) => ({side: at(book.side, line) > 0 ? 'debit' : 'credit'}),
+        (line) => book.side[line]! * book.amount[line]! < 0,
+        (line) => ({side: book.side[line]! > 0 ? 'debit' : 'credit'}),
       ),
       said: remarkOn('noClass', rows),
     }
@@ -37,8 +37,8 @@ export const unfooted: LedgerTest = {
   find: (book) => ({
     hits: rowsWhere(
       book,
-      (line) => Math.abs(at(book.difference, line)) > 0,
-      (line) => ({difference: at(book.difference, line)}),
+      (line) => Math.abs(book.difference[line]!) > 0,
+      (line) => ({difference: book.difference[line]!}),
     ),
   }),
 }
@@ -48,7 +48,7 @@ export const unbalanced: LedgerTest = {
   reads: ['number', 'net'],
   find: async (book) => ({
     hits: (await byNumber(book, 1))
-      .map((lines) => ({lines, note: {difference: lines.reduce((sum, line) => sum + at(book.net, line), 0)}}))
+      .map((lines) => ({lines, note: {difference: lines.reduce((sum, line) => sum + book.net[line]!, 0)}}))
       .filter(({note}) => note.difference !== 0),
   }),
 }

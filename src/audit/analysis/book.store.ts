@@ -6,7 +6,7 @@ import {dayNumber} from '../../platform/thai/day.ts'
 import {fieldsIn} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {sideOf} from './balances.ts'
-import {amountField, at, type Book, type Column, emptyBook, runs, type Shape, sinceField} from './book.ts'
+import {amountField, type Book, type Column, emptyBook, runs, type Shape, sinceField} from './book.ts'
 import {filledFields} from './cells.ts'
 import {hashOf, seriesReader, wordsOf} from './document-number.ts'
 
@@ -100,8 +100,8 @@ async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number
   const settle = async () => {
     const texts = await textsAt(db, ledgerId, column, waiting)
     for (const line of waiting) {
-      if (at(hashes, line) !== hash) firsts.clear()
-      hash = at(hashes, line)
+      if (hashes[line]! !== hash) firsts.clear()
+      hash = hashes[line]!
       const text = wordsOf(texts.get(line) ?? '').join(' ')
       if (!firsts.has(text)) firsts.set(text, line)
       hashes[line] = firsts.get(text) ?? line

@@ -1,8 +1,8 @@
 // A ledger as numbers: a few bytes for each row, instead of the rows.
-import {letOthersIn} from '../../platform/db/batches.ts'
 import type {Message} from '../../platform/refusal.ts'
 import type {LedgerField, LedgerKind} from '../ledger/ledger.ts'
 import type {Found, Hit, Terms} from './analysis.ts'
+import {type Numbers, type Sorted, sorter} from './sorter.ts'
 
 /**
  * `day`, `dueOn` and `since` (from when an item ages) are day numbers. `party`, `number`, `reference` and `series` are
@@ -28,18 +28,8 @@ export const columns = [
 ] as const
 export type Column = (typeof columns)[number]
 
-/** A whole number for each line, or NaN where the row has none. Lines count from 1. */
-export type Numbers = Float32Array | Float64Array
-
 /** Columns that were not asked for are empty. */
-export type Book = Record<Column, Numbers> & {
-  count: number
-  /**
-   * The lines that have all these keys and are `wanted`, ordered by them and then by line. The list is valid until the
-   * next one is asked for.
-   */
-  sorted(keys: readonly Numbers[], wanted?: (line: number) => boolean): Promise<Int32Array>
-}
+export type Book = Record<Column, Numbers> & {count: number; sorted: Sorted}
 
 export type Shape = {kind: LedgerKind; fields: readonly LedgerField[]}
 
@@ -87,61 +77,13 @@ export function emptyBook(count: number, reads: readonly Column[]): Book {
   return {...numbers, count, sorted: sorter(count)}
 }
 
-export const at = (numbers: Numbers | Int32Array, place: number): number => numbers[place] ?? Number.NaN
-
 /** A row's amount without its sign; 0 if it has none. */
-export const sizeOf = ({amount}: Book, line: number): number => Math.abs(at(amount, line)) || 0
-
-const radix = 2 ** 16
-
-/** A radix sort, which needs no memory beyond two lists of lines and lets pages be answered between its passes. */
-function sorter(count: number): Book['sorted'] {
-  const lists = [new Int32Array(count), new Int32Array(count)] as const
-  const starts = new Int32Array(radix + 1)
-  return async (keys, wanted) => {
-    let size = 0
-    for (let line = 1; line <= count; line++)
-      if (hasAll(keys, line) && (wanted?.(line) ?? true)) lists[0][size++] = line
-    let [from, to] = [lists[0].subarray(0, size), lists[1].subarray(0, size)]
-    for (const key of keys.toReversed()) {
-      const [least, most] = spanOf(key, from)
-      for (let unit = 1; unit <= most - least; unit *= radix) {
-        await letOthersIn()
-        spread(from, to, starts, (line) => ((at(key, line) - least) / unit) & (radix - 1))
-        ;[from, to] = [to, from]
-      }
-    }
-    await letOthersIn()
-    return from
-  }
-}
-
-function hasAll(keys: readonly Numbers[], line: number): boolean {
-  for (const key of keys) if (Number.isNaN(at(key, line))) return false
-  return true
-}
-
-function spanOf(key: Numbers, lines: Int32Array): [least: number, most: number] {
-  let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
-  for (let place = 0; place < lines.length; place++) {
-    const value = at(key, at(lines, place))
-    if (value < least) least = value
-    if (value > most) most = value
-  }
-  return [least, most]
-}
-
-function spread(from: Int32Array, to: Int32Array, starts: Int32Array, digitOf: (line: number) => number): void {
-  starts.fill(0)
-  for (let place = 0; place < from.length; place++) starts[digitOf(at(from, place)) + 1]!++
-  for (let digit = 1; digit < radix; digit++) starts[digit]! += at(starts, digit - 1)
-  for (let place = 0; place < from.length; place++) to[starts[digitOf(at(from, place))]!++] = at(from, place)
-}
+export const sizeOf = ({amount}: Book, line: number): number => Math.abs(amount[line]!) || 0
 
 /** Stretches of at least `fewest` lines, each of which belongs `together` with the one before it. */
 export function* runs(lines: Int32Array, together: (before: number, line: number) => boolean, fewest = 2) {
   for (let start = 0, end = 1; end <= lines.length; end++) {
-    if (end < lines.length && together(at(lines, end - 1), at(lines, end))) continue
+    if (end < lines.length && together(lines[end - 1]!, lines[end]!)) continue
     if (end - start >= fewest) yield lines.subarray(start, end)
     start = end
   }
@@ -152,8 +94,8 @@ export const groups = (found: IteratorObject<Int32Array>): Found => ({hits: foun
 
 /** Whether the rows have more than one value, where they have any. */
 export function differ(lines: Int32Array, key: Numbers): boolean {
-  const [least, most] = spanOf(key, lines)
-  return least < most
+  const first = key[lines.find((line) => !Number.isNaN(key[line])) ?? 0]!
+  return lines.some((line) => Math.abs(key[line]! - first) > 0)
 }
 
 /** Each row for which `is` holds, as a hit of its own. */

@@ -1,6 +1,6 @@
 // Tests of the days of rows.
 import {dayFrom, dayNumber, weekdayOfNumber} from '../../platform/thai/day.ts'
-import {at, countWhere, type LedgerTest, partsOf, remarkOn, rowsWhere, transactions} from './book.ts'
+import {countWhere, type LedgerTest, partsOf, remarkOn, rowsWhere, transactions} from './book.ts'
 
 export const outsidePeriod: LedgerTest = {
   kinds: transactions,
@@ -8,7 +8,7 @@ export const outsidePeriod: LedgerTest = {
   defaults: ({from, to}) => ({from, to}),
   find(book, {from, to}) {
     const [first, last] = [dayNumber(from), dayNumber(to)]
-    return {hits: rowsWhere(book, (line) => at(book.day, line) < first || at(book.day, line) > last)}
+    return {hits: rowsWhere(book, (line) => book.day[line]! < first || book.day[line]! > last)}
   },
 }
 
@@ -16,7 +16,7 @@ export const weekends: LedgerTest = {
   kinds: transactions,
   reads: ['day'],
   find(book) {
-    const weekday = (line: number) => weekdayOfNumber(at(book.day, line))
+    const weekday = (line: number) => weekdayOfNumber(book.day[line]!)
     return {
       hits: rowsWhere(
         book,
@@ -38,12 +38,12 @@ export const holidays: LedgerTest = {
       last: dayNumber(dayFrom(year, 12, 31)),
     }))
     const isUncovered = (day: number) => years.every(({first, last}) => day < first || day > last) && !Number.isNaN(day)
-    const rows = countWhere(book, (line) => isUncovered(at(book.day, line)))
+    const rows = countWhere(book, (line) => isUncovered(book.day[line]!))
     return {
       hits: rowsWhere(
         book,
-        (line) => names.has(at(book.day, line)),
-        (line) => ({name: names.get(at(book.day, line)) ?? ''}),
+        (line) => names.has(book.day[line]!),
+        (line) => ({name: names.get(book.day[line]!) ?? ''}),
       ),
       said: remarkOn('noHolidays', rows),
     }
@@ -55,7 +55,7 @@ export const paidLate: LedgerTest = {
   reads: ['day', 'dueOn'],
   defaults: () => ({days: 0}),
   find(book, {days}) {
-    const late = (line: number) => at(book.day, line) - at(book.dueOn, line)
+    const late = (line: number) => book.day[line]! - book.dueOn[line]!
     return {
       hits: rowsWhere(
         book,
@@ -75,7 +75,7 @@ export const ageing: LedgerTest = {
   defaults: ({asOf}) => ({asOf, days: 30}),
   find(book, {asOf, days}) {
     const last = dayNumber(asOf)
-    const ageOf = (line: number) => (at(book.amount, line) > 0 ? last - at(book.since, line) : Number.NaN)
+    const ageOf = (line: number) => (book.amount[line]! > 0 ? last - book.since[line]! : Number.NaN)
     const partOf = (age: number) => (Number.isNaN(age) ? -1 : ages.findLastIndex((most) => age > most) + 1)
     return {
       hits: rowsWhere(

@@ -1,16 +1,16 @@
 // Tests for what may have been paid twice. Reversals and empty rows are no payments, so only amounts above zero count.
-import {at, type Book, differ, groups, type LedgerTest, purchases, runs, transactions} from './book.ts'
+import {type Book, differ, groups, type LedgerTest, purchases, runs, transactions} from './book.ts'
 
 export const isPaid =
   ({amount}: Book) =>
   (line: number): boolean =>
-    at(amount, line) > 0
+    amount[line]! > 0
 
 /** Payments of the same amount to the same party, each at most `days` after the one before it. */
 async function samePayments(book: Book, days: number) {
   const {party, amount, day} = book
   const lines = await book.sorted([party, amount, day], isPaid(book))
-  return runs(lines, (a, b) => party[a] === party[b] && amount[a] === amount[b] && at(day, b) - at(day, a) <= days)
+  return runs(lines, (a, b) => party[a] === party[b] && amount[a] === amount[b] && day[b]! - day[a]! <= days)
 }
 
 export const doubles: LedgerTest = {
@@ -32,7 +32,7 @@ export const nearAmounts: LedgerTest = {
   defaults: () => ({percent: 1}),
   async find(book, {percent}) {
     const {party, amount, day} = book
-    const isNear = (a: number, b: number) => (at(amount, b) - at(amount, a)) * 100 <= at(amount, b) * percent
+    const isNear = (a: number, b: number) => (amount[b]! - amount[a]!) * 100 <= amount[b]! * percent
     const lines = await book.sorted([party, day, amount], isPaid(book))
     const near = runs(lines, (a, b) => party[a] === party[b] && day[a] === day[b] && isNear(a, b))
     return groups(near.filter((found) => differ(found, amount)))

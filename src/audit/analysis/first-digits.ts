@@ -1,6 +1,6 @@
 // Compares the first digits of amounts with Benford's law.
 import type {Hit, Part} from './analysis.ts'
-import {at, type Book, type LedgerTest, partsOf, transactions} from './book.ts'
+import {type Book, type LedgerTest, partsOf, transactions} from './book.ts'
 
 /** With fewer amounts, chance alone makes a book look wrong. */
 export const fewestForDigits = 1000
@@ -35,7 +35,7 @@ export const firstDigits: LedgerTest = {
   reads: ['amount'],
   defaults: () => ({least: 10_00}),
   find(book, {least}) {
-    const digitOf = (line: number) => (at(book.amount, line) >= least ? firstDigit(at(book.amount, line)) : 0)
+    const digitOf = (line: number) => (book.amount[line]! >= least ? firstDigit(book.amount[line]!) : 0)
     const parts = partsOf(book, 9, (line) => digitOf(line) - 1)
     const rows = parts.reduce((sum, {count}) => sum + count, 0)
     if (rows < fewestForDigits)

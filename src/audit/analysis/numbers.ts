@@ -1,6 +1,6 @@
 // Tests of the numbers of documents.
 import type {Hit} from './analysis.ts'
-import {at, type Book, differ, groups, type LedgerTest, remarkOn, runs, transactions} from './book.ts'
+import {type Book, differ, groups, type LedgerTest, remarkOn, runs, transactions} from './book.ts'
 
 /** The rows of each number that has at least `fewest`. */
 export async function byNumber(book: Book, fewest: number) {
@@ -11,8 +11,8 @@ export async function byNumber(book: Book, fewest: number) {
 /** Two rows that follow each other in a series, wherever `by` is above zero. */
 function* neighbours({series}: Book, lines: Int32Array, by: (before: number, line: number) => number): Generator<Hit> {
   for (let place = 1; place < lines.length; place++) {
-    const before = at(lines, place - 1)
-    const line = at(lines, place)
+    const before = lines[place - 1]!
+    const line = lines[place]!
     const count = series[before] === series[line] ? by(before, line) : 0
     if (count > 0) yield {lines: [before, line], note: {count}}
   }
@@ -26,11 +26,11 @@ export const gaps: LedgerTest = {
   async find(book, {longest}) {
     const {series, serial} = book
     const lines = await book.sorted([series, serial])
-    const missing = (a: number, b: number) => at(serial, b) - at(serial, a) - 1
+    const missing = (a: number, b: number) => serial[b]! - serial[a]! - 1
     const counts = {series: Math.min(lines.length, 1), jumps: 0, missing: 0}
     for (let place = 1; place < lines.length; place++) {
-      const between = missing(at(lines, place - 1), at(lines, place))
-      if (series[at(lines, place - 1)] !== series[at(lines, place)]) counts.series += 1
+      const between = missing(lines[place - 1]!, lines[place]!)
+      if (series[lines[place - 1]!] !== series[lines[place]!]) counts.series += 1
       else if (between > longest) counts.jumps += 1
       else if (between > 0) counts.missing += between
     }
@@ -65,7 +65,7 @@ export const outOfOrder: LedgerTest = {
   unsummed: true,
   async find(book, {days}) {
     const {series, serial, day} = book
-    const earlier = (a: number, b: number) => (at(day, a) - at(day, b) > days ? at(day, a) - at(day, b) : 0)
+    const earlier = (a: number, b: number) => (day[a]! - day[b]! > days ? day[a]! - day[b]! : 0)
     return {hits: neighbours(book, await book.sorted([series, serial, day]), earlier)}
   },
 }
