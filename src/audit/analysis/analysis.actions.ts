@@ -10,7 +10,15 @@ import type {LedgerTable} from '../ledger/tables.ts'
 import {writtenEngagement} from '../paper/working-paper.actions.ts'
 import {requireTeam} from '../team/team.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
-import {type Asked, resultAddress, type SampleKind, type TestKind, testLedgerJob, testsAddress} from './analysis.ts'
+import {
+  type Asked,
+  isSample,
+  resultAddress,
+  type SampleKind,
+  type TestKind,
+  testLedgerJob,
+  testsAddress,
+} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
 import {type Outcome, outcomesOf} from './outcome.ts'
@@ -103,10 +111,13 @@ export async function sampleLedger(
   asked: Asked<SampleKind>,
 ): Promise<string> {
   const [outcome] = (await outcomesOf(parts.db, ledger, [asked])) as [Outcome]
-  return inWork(parts, caller, async (work) => {
-    await testedEngagement(work, ledger)
-    const after = {analysis: sentenceOf(ledger, asked, th), analysisFound: countsOf({...asked, ...outcome}, th)}
-    const row = {...rowOf(ledger, asked), ...storedOutcome(outcome)}
-    return resultAddress(ledger, await results.add(work, row, 'sampled', {after}))
-  })
+  return inWork(parts, caller, async (work) => resultAddress(ledger, await keepResult(work, ledger, asked, outcome)))
+}
+
+/** Keeps a result that took no job. @returns its id @throws Refusal as `testedEngagement` */
+export async function keepResult(work: Work, ledger: LedgerTable, asked: Asked, outcome: Outcome): Promise<string> {
+  await testedEngagement(work, ledger)
+  const after = {analysis: sentenceOf(ledger, asked, th), analysisFound: countsOf({...asked, ...outcome}, th)}
+  const row = {...rowOf(ledger, asked), ...storedOutcome(outcome)}
+  return results.add(work, row, isSample(asked.kind) ? 'sampled' : 'ended', {after})
 }

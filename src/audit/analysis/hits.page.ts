@@ -143,7 +143,7 @@ function rangeOf(unit: 'days' | 'baht', bounds: readonly number[], at: number, t
 /** Where a result comes from, and who asked for it. */
 export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Words) {
   const fact = (name: string, value: string | null, href: string | null = null) => ({
-    label: t(`analysis.source.${name}`),
+    label: t(name.endsWith('Hash') ? `ledger.field.${name}` : `analysis.source.${name}`),
     value: value ?? t('layout.none'),
     href,
     note: null,

@@ -8,6 +8,7 @@ import {requestsOf} from '../request/document-request.store.ts'
 import {recordHours} from '../schedule/work-hours.actions.ts'
 import {standing, type Telling} from './engagement-deeds.ts'
 import {drafted} from './engagement-drafts.ts'
+import {testedOrders} from './engagement-ledger.ts'
 import {matrixTested} from './engagement-matrix.ts'
 import {type PaperTold, paper} from './engagement-paper.ts'
 import type {DemoRequest} from './engagement-story.ts'
@@ -33,6 +34,7 @@ export function inTheField(told: Telling): void {
   const done = told.reaches('draft-report')
   for (const [at, procedure] of kit.procedures.entries())
     paper(told, {at, procedure, until: done ? 'reviewed' : underWay[at]})
+  if (story.kit === 'medicine' && !done) testedOrders(told)
   hours(told)
   drafted(told)
   matrixTested(told)

@@ -23,7 +23,7 @@ const untold: Reasons = {
   'is told as the last day, which is the day before': 'committeeMember.endedOn',
   'is told by the event of the signature': 'decisionStep.signature decisionStep.mandateId decisionStep.onPaper',
   'is told in words, together with others':
-    'workingPaper.sample officialEntry.details ' +
+    'workingPaper.sample workingPaper.ledgerResults ledgerResult.* officialEntry.details ' +
     'appraisalRound.probationResultsWeight appraisalRound.probationBehaviourWeight ' +
     'committeeMember.office',
   'is saved while somebody types; the event of the minutes tells it': 'agendaItem.discussion',
@@ -41,6 +41,7 @@ const untoldAtFirst: Reasons = {
   'is told in another unit': 'auditorTraining.minutes workHours.minutes indicatorResult.value',
   'is told by its length, as it may be many pages':
     'auditCharter.text longTermAuditPlan.strategy engagementReport.summary',
+  'is how a file was read; the file and the hash of its rows are told': 'ledger.fields ledger.sheets',
   'is for few eyes': 'ballot.choice recusal.ground recusal.way riskOpinion.scores',
   'says how the record came about':
     'account.lang decision.amount decision.note mandate.matters appraisalReview.agrees correctionRequest.asked ' +

@@ -1,0 +1,84 @@
+import test from 'ava'
+import {startJobs} from '../../src/platform/jobs/index.ts'
+import {writeWorkbook} from '../../src/platform/sheets/write-workbook.ts'
+import {formatBaht} from '../../src/platform/thai/money.ts'
+import {htmlProblems} from '../support/html.ts'
+import {plantedLedger, unreadAmount} from '../support/planted-ledger.ts'
+import {axe, tooWide} from './checks.ts'
+import {box, heading, workbookType} from './deeds.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+
+test('an auditor brings 20,000 payments with planted errors, every test finds its own, and a hit becomes a finding', async (t) => {
+  const {as, parts} = house()
+  const {rows, planted} = plantedLedger()
+  const workbook = await writeWorkbook({
+    sheet: 'จ่าย',
+    headings: ['เลขที่เอกสาร', 'วันที่', 'วันครบกำหนด', 'ชื่อผู้ขาย', 'เลขที่ใบแจ้งหนี้', 'รายการ', 'จำนวนเงิน'],
+    rows: rows.map(({number, day, dueOn, party, reference, description, amount}) => [
+      ...[number, {date: day}, {date: dueOn}, party, reference, description],
+      amount === null ? unreadAmount : amount / 100,
+    ]),
+  })
+  const {engagementId} = await parts.db.selectFrom('ledger').select('engagementId').executeTakeFirstOrThrow()
+  const page = await as('auditor')
+  const click = (name: string, role: 'link' | 'button' = 'link') =>
+    page.getByRole(role, {name, exact: true}).first().click()
+  /** The page shows that a job waits, and goes on by itself once somebody does it. */
+  const jobDone = async () => {
+    await page.getByRole('progressbar').waitFor()
+    const jobs = startJobs(parts, {pollMs: 20})
+    await page.getByRole('progressbar').waitFor({state: 'detached', timeout: 90_000}).finally(jobs.stop)
+  }
+
+  await page.goto(`/audit/engagements/${engagementId}/ledgers`)
+  await click('นำเข้าชุดข้อมูล')
+  await page.getByRole('radio', {name: 'รายการจ่ายเงิน'}).check()
+  await box(page, 'ชื่อชุดข้อมูล').fill('รายการจ่าย ปีงบประมาณ 2569')
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({name: 'จ่าย.xlsx', mimeType: workbookType, buffer: Buffer.from(workbook)})
+  await click('ส่งไฟล์และอ่านข้อมูล', 'button')
+  await jobDone()
+  await click('กระทบยอดและยืนยัน')
+  await page.locator('#f-controlTotal').fill(formatBaht(rows.reduce((sum, {amount}) => sum + (amount ?? 0), 0)))
+  await box(page, 'ที่มาของยอดคุม').fill('งบทดลอง')
+  await click('ยืนยันชุดข้อมูล', 'button')
+  await click('ทดสอบทุกรายการ')
+  await click('ทดสอบทั้งหมด', 'button')
+  await jobDone()
+
+  const tests = page.url()
+  t.is(await page.locator('.ledger-tests tbody tr').count(), 21)
+  for (const [kind, own] of Object.entries(planted)) {
+    const href = await page.locator(`#test-${kind} a`).getAttribute('href')
+    const {hits} = await (
+      await page.request.get(`${href}?hit=${kind === 'firstDigits' ? 1 : ''}`, {headers: {accept: 'application/json'}})
+    ).json()
+    type Shown = {first: {text: string}[]; later: {text: string}[][]}
+    const lines = hits.flatMap(({first, later}: Shown) => [first, ...later].map(([place]) => Number(place?.text) - 1))
+    t.deepEqual(lines.sort(), own.flat().slice(0, 500).sort(), kind)
+  }
+
+  await click('เลขหลักแรกของจำนวนเงิน')
+  await page.getByRole('img', {name: 'สัดส่วนของเลขหลักแรก'}).waitFor()
+  await page.setViewportSize({width: 375, height: 700})
+  t.deepEqual(
+    [
+      ...(await tooWide(page)),
+      ...(await axe(page)),
+      ...(await htmlProblems(await (await page.request.get(page.url())).text())),
+    ],
+    [],
+  )
+
+  await page.goto(tests)
+  await click('การแบ่งซื้อแบ่งจ้าง')
+  await click('ร่างข้อตรวจพบ', 'button')
+  await heading(page, 'การแบ่งซื้อแบ่งจ้าง').waitFor()
+  t.regex(await page.locator('main').innerText(), /บริษัท แบ่งซื้อ 1 จำกัด จำนวนเงิน 210,400/)
+  await page.getByRole('link', {name: 'การแบ่งซื้อแบ่งจ้าง: รายการจ่าย'}).click()
+  await page.getByText('พบ 3 กลุ่ม 9 แถว').first().waitFor()
+  t.is(await page.locator('.ledger-hits tbody tr').count(), 9)
+})
