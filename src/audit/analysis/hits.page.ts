@@ -6,7 +6,7 @@ import {formatInstant} from '../../platform/thai/buddhist-date.ts'
 import {grouped} from '../../platform/thai/digits.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import {rowsAt} from '../ledger/ledger.store.ts'
-import {type LedgerField, ledgerAddress} from '../ledger/ledger.ts'
+import {isTied, type LedgerField, ledgerAddress} from '../ledger/ledger.ts'
 import {rowColumns} from '../ledger/rows.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
 import {isSample, type KeptHit, type Part, type ResultKind} from './analysis.ts'
@@ -151,11 +151,18 @@ export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Words) {
   return [
     fact('ledger', t('analysis.source.rows', {title: ledger.title, rows: ledger.rowCount ?? 0}), ledgerAddress(ledger)),
     fact('file', ledger.fileName),
+    fact('tie', tieSaid(ledger, t)),
     fact('fileHash', inBlocks(ledger.fileHash)),
     fact('rowsHash', inBlocks(ledger.rowsHash)),
     fact('by', `${result.recordedByName} · ${formatInstant(result.recordedAt, lang)}`),
   ]
 }
+
+/** Whether the rows are known to be all there are. */
+export const tieSaid = (ledger: LedgerTable, t: Translate): string =>
+  isTied(ledger, ledger)
+    ? t('analysis.source.tied', {total: ledger.total ?? 0, source: ledger.controlSource ?? ''})
+    : t('analysis.source.notTied', {reason: ledger.differenceReason ?? ''})
 
 /** So that it can be compared by eye, and goes on in the next line. */
 const inBlocks = (hash: string | null) => hash?.replace(/.{16}(?=.)/g, '$& ') ?? null

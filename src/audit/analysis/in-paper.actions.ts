@@ -12,7 +12,7 @@ import {lastReference, papers} from '../paper/working-paper.store.ts'
 import {type HeldResult, nextReference, resultsIn, workingPaper} from '../paper/working-paper.ts'
 import {testedEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
-import {firstHits, hitTable, numberedHits, type ResultRead} from './hits.page.ts'
+import {firstHits, hitTable, numberedHits, type ResultRead, tieSaid} from './hits.page.ts'
 import {findingsFrom, keepLedgerFinding, paperChoices, papersWith, resultsById} from './result.store.ts'
 import {askedOf, countsOf, hashOfResult, nameOf, remarksOf, sentenceOf} from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
@@ -57,16 +57,16 @@ async function newPaper(work: Work, ledger: LedgerTable, chosen: readonly Ledger
   const name = first && chosen.length === 1 ? nameOf(first.kind, t) : t('analysis.tests.title')
   const each = (say: (result: LedgerResultTable) => string) =>
     chosen
-      .map((result) => `${nameOf(result.kind, t)}: ${say(result)}`)
+      .map((result) => (isSample(result.kind) ? say(result) : `${nameOf(result.kind, t)}: ${say(result)}`))
       .join('\n')
       .slice(0, 40_000)
-  const {title, fileName: file, rowCount, controlSource} = ledger
+  const {title, fileName: file, rowCount} = ledger
   const purpose = chosen.every(({kind}) => isSample(kind)) ? 'samplePurpose' : 'purpose'
   const texts = {
     reference,
     title: `${name}: ${title}`.slice(0, 240),
     purpose: t(`analysis.paper.${purpose}`, {title}),
-    source: t('analysis.paper.source', {title, file, rows: rowCount ?? 0, control: controlSource ?? '-'}),
+    source: t('analysis.paper.source', {title, file, rows: rowCount ?? 0, tie: tieSaid(ledger, t)}),
     workDone: each((result) => sentenceOf(ledger, askedOf(result), t)),
     // what a sample shows is known only once its items were examined
     result: purpose === 'purpose' ? each((result) => [countsOf(result, t), ...remarksOf(result, t)].join(' ')) : '',

@@ -119,7 +119,7 @@ export async function resultsInPrint(db: Reader, ability: Ability, paper: Workin
         ],
       },
       ...(held.parts ? [{kind: 'table' as const, ...held.parts}] : []),
-      ...(held.parts && rows.length > 0 ? [text(t('analysis.hit.sheet'))] : []),
+      ...(held.parts && rows.length > 0 ? [text(t(held.isSample ? 'paper.sample.one' : 'analysis.hit.sheet'))] : []),
       ...(rows.length > 0 ? [{kind: 'table' as const, head, rows}] : []),
       ...(held.cut ? [text(held.cut)] : []),
     ]

@@ -111,11 +111,11 @@ async function submitPaper(ctx: Ctx, parts: Parts): Promise<Done> {
   return {location, said: {key: 'analysis.said.inPaper'}}
 }
 
-const ofHit = z.object({hit: z.union([z.literal('all').transform(() => null), wholeNumber(1, mostKeptRows)])})
+const ofHit = z.object({hit: wholeNumber(1, mostKeptRows)})
 
 async function submitFinding(ctx: Ctx, parts: Parts): Promise<Done> {
   const read = await endedResult(ctx, parts)
-  const {hit} = readForm(ofHit, ctx.state.body)
+  const hit = ctx.state.body.hit === 'all' ? null : readForm(ofHit, ctx.state.body).hit
   const location = await inWork(parts, callerOf(ctx), async (work) =>
     findingAddress(await findingFromHit(work, read, hit)),
   )

@@ -8,6 +8,7 @@ import {type Asked, isSample, type KeptHit, type ResultKind, type Summary} from 
 import {shapeOf} from './book.store.ts'
 import {sinceField} from './book.ts'
 import {filledFields} from './cells.ts'
+import {ledgerTests} from './ledger-tests.ts'
 import type {Outcome} from './outcome.ts'
 import type {LedgerResultTable} from './tables.ts'
 
@@ -72,7 +73,13 @@ type Counted = Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amoun
 export function countsOf({kind, hitCount, rowCount, amount}: Counted, t: Translate): string {
   if (!hitCount) return t('analysis.found.none')
   const values = {hits: hitCount, rows: rowCount ?? 0}
-  const way = isSample(kind) ? 'drawn' : hitCount === rowCount ? 'rows' : 'groups'
+  const way = isSample(kind)
+    ? 'drawn'
+    : ledgerTests[kind].unsummed
+      ? 'places'
+      : hitCount === rowCount
+        ? 'rows'
+        : 'groups'
   return [t(`analysis.found.${way}`, values), ...(amount === null ? [] : [t('analysis.found.sum', {amount})])].join(' ')
 }
 

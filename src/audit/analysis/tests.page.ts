@@ -20,7 +20,7 @@ import type {Usual} from './book.ts'
 import {ledgerTests, testsFor} from './ledger-tests.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
-import {askedOf, countsOf, nameOf, sentenceOf} from './result.ts'
+import {askedOf, countsOf, nameOf, sentenceOf, summaryOf} from './result.ts'
 import {typedTerms} from './terms.ts'
 
 /** What the lists of tests and of samples share. */
@@ -100,7 +100,7 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
 export function stateOf(result: ListedResult | undefined, t: Translate) {
   if (result?.hitCount == null) return {tone: 'neutral', label: t('analysis.state.notRun')}
   if (result.hitCount > 0) return {tone: 'attention', label: t('analysis.state.found')}
-  const isJudged = !result.summary?.includes('analysis.remark.tooFew')
+  const isJudged = !summaryOf(result).said?.some(({key}) => key === 'analysis.remark.tooFew')
   return isJudged
     ? {tone: 'good', label: t('analysis.found.none')}
     : {tone: 'neutral', label: t('analysis.state.tooFew')}

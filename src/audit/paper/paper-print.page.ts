@@ -16,7 +16,7 @@ import type {ListedPaper} from './paper-list.store.ts'
 import {sampleLine, shortHash} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
 import {type Sample, sampleOf} from './sample.ts'
-import {longTexts, paperAddress, paperContent, papersAddress} from './working-paper.ts'
+import {longTexts, paperAddress, paperContent, papersAddress, resultsIn} from './working-paper.ts'
 
 const t = translator('th')
 const day = (on: string | null) => (on === null ? '' : formatDay(on, 'th', 'long'))
@@ -63,6 +63,7 @@ function blocksOf({paper, procedure, evidence, references, ends, notes}: PaperRe
   const sample = sampleOf(paper.sample)
   const current = evidence.filter(({replacedById}) => replacedById === null)
   const others = references.flatMap(({fromId, toId}) => ends.get(fromId === paper.id ? toId : fromId) ?? [])
+  const results = resultsIn(paper).map(({title}, at) => text(t('analysis.paper.table', {number: at + 1, name: title})))
   const parts = longTexts.flatMap((part) => [
     heading(t(`paper.${part}`)),
     text(paper[part] ?? '-'),
@@ -71,6 +72,7 @@ function blocksOf({paper, procedure, evidence, references, ends, notes}: PaperRe
   return [
     ...(procedure ? [heading(t('paper.procedure')), text(`${procedure.position}. ${procedure.what}`)] : []),
     ...parts,
+    ...(results.length > 0 ? [heading(t('analysis.paper.annexed')), ...results] : []),
     ...(current.length > 0 ? [heading(t('paper.evidence.title')), evidenceTable(current)] : []),
     ...(others.length > 0
       ? [

@@ -28,6 +28,7 @@ export const own = [
   'official',
   'import',
   'ledger',
+  'analysis',
   'rooms',
   'audit',
   'scoring',

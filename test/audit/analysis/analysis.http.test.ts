@@ -1,5 +1,7 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
+import {testLedger} from '../../../src/audit/analysis/analysis.actions.ts'
+import {resultsOf} from '../../../src/audit/analysis/result.store.ts'
 import {ledgerAddress} from '../../../src/audit/ledger/ledger.ts'
 import {runJobs} from '../../../src/platform/jobs/index.ts'
 import {ledgerInFieldwork} from '../../support/analysis.ts'
@@ -51,6 +53,20 @@ test('one click runs the tests that the file allows, shows its progress, and is 
   t.regex((await auditor.client.get(`/trail?subject=Ledger`)).text, /ทดสอบชุดข้อมูลเสร็จ/)
 })
 
+test('a run that was stopped stores nothing, and one that failed says so and can be asked for again', async (t) => {
+  const {parts, auditor, address, ledger, read} = await ledgerInFieldwork(t, 'payments', payments)
+  await auditor.client.post(`${address}/tests`)
+  const ids = (await resultsOf(parts.db, ledger.id)).map(({id}) => id)
+  const run = {id: '', payload: {ledgerId: ledger.id, ids}, caller: auditor.caller, signal: AbortSignal.abort()}
+  t.is(await testLedger(parts, {...run, progress() {}, conclude: async () => t.fail()}), null)
+  t.true((await resultsOf(parts.db, ledger.id)).every(({hitCount}) => hitCount === null))
+  await parts.db.updateTable('job').set({state: 'failed'}).execute()
+  t.like(await read(auditor, `${address}/tests`), {running: null, failed: {tone: 'attention'}})
+  t.is((await auditor.client.get(`${address}/results/${ids[0]}`)).status, 200)
+  t.is((await auditor.client.post(`${address}/results/paper`, {paperId: 'new', results: ids})).status, 422)
+  t.is((await auditor.client.post(`${address}/tests`)).status, 303)
+})
+
 test('a run keeps its parameters, and wrong ones are all told at their fields', async (t) => {
   const {auditor, address, read, run} = await ledgerInFieldwork(t, 'payments', payments)
   const wrong = await auditor.client.post(`${address}/tests/splitting`, {limit: '100', least: '200', days: 'เจ็ด'})
@@ -75,7 +91,7 @@ test('hits stand largest first with their rows, as text on the page and in the w
   const {hits} = await read(auditor, result)
   t.deepEqual(
     hits[0].later[0].map(({text}: Cell) => text),
-    ['5', 'PV-4', '3 มี.ค. 2569', 'ร้านสอง', '99,000'],
+    ['5', 'PV-4', '3 มี.ค. 2569', 'ร้านสอง', '99,000.00'],
   )
   t.regex((await auditor.client.get(`${result}?after=x&hit=99`)).text, /&lt;b&gt;หนึ่ง/)
   const rows = await sheetAt(auditor, `${result}/hits.xlsx`)
@@ -151,10 +167,11 @@ test('a hit becomes a draft finding in one step, with a paper to rest on, and on
   const made = await auditor.client.post(`${result}/findings`, {hit: '1'})
   t.is((await chief.client.post(`${result}/findings`, {hit: '1'})).status, 409)
   t.is((await chief.client.post(`${result}/findings`, {hit: '3'})).status, 404)
+  t.is((await chief.client.post(`${result}/findings`, {hit: ['1', 'x']})).status, 422)
   t.is((await chief.client.post(`${result}/findings`, {hit: 'all'})).status, 303)
   const [one, all] = await parts.db.selectFrom('finding').selectAll().orderBy('number').execute()
   t.like(one, {id: idOf(made.location ?? ''), state: 'draft', title: 'รายการซ้ำ (PV-3)', severity: 'ปานกลาง'})
-  t.regex(one?.conditionFound ?? '', /เลขที่เอกสาร PV-4 วันที่ 3 มี\.ค\. 2569 ผู้รับเงิน ร้านสอง จำนวนเงิน 99,000$/)
+  t.regex(one?.conditionFound ?? '', /เลขที่เอกสาร PV-4 วันที่ 3 มี\.ค\. 2569 ผู้รับเงิน ร้านสอง จำนวนเงิน 99,000\.00$/)
   t.regex(all?.conditionFound ?? '', /พบ 2 กลุ่ม 4 แถว รวม 200,401 บาท.*PV-3.*PV-1/s)
   const {papers, hits} = await read(auditor, result)
   t.is(papers.length, 1)
@@ -188,6 +205,53 @@ test('whoever reads the ledger reads its results; only the team tests, and only 
   t.is((await auditor.client.get(result.replace(engagementId, otherId))).status, 404)
   await parts.db.updateTable('ledger').set({state: 'read'}).where('id', '=', idOf(other)).execute()
   t.deepEqual(await changes(office.chief, other), [409, 409, 409, 409])
+  const declared = {what: 'เคยเป็นกรรมการตรวจรับ', declaredOn: '15/1/2570'}
+  t.is((await auditor.client.post(`/audit/engagements/${engagementId}/team/impairments`, declared)).status, 303)
+  t.deepEqual(await changes(auditor), [403, 403, 403, 403])
+  t.is((await auditor.client.post(`${result}/findings`, {hit: '1'})).status, 403)
   await comeTo(parts, engagementId, 'final-report')
-  t.deepEqual(await changes(auditor), [409, 409, 409, 409])
+  t.deepEqual(await changes(office.chief), [409, 409, 409, 409])
+})
+
+test('each kind of ledger has its own tests, and every result can be read in both languages', async (t) => {
+  const {parts, auditor, engagementId, unit, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const line = {number: 'JV1', day: '2026-03-02', account: '1101010101', description: 'เงินสดในมือ'}
+  const books = [
+    [
+      'trialBalance',
+      [{account: line.account, opening: 10_00, debit: 5_00, credit: 20_00, amount: -6_00}],
+      ['abnormalBalances', 'unfooted'],
+    ],
+    [
+      'advances',
+      [{number: 'ย1', day: '2026-03-02', dueOn: '2026-04-01', party: 'นายยืม', amount: 4_500_00}],
+      ['ageing'],
+    ],
+    [
+      'vouchers',
+      [
+        {...line, debit: 700_00, credit: null, amount: 700_00},
+        {...line, day: '2026-03-04', debit: null, credit: 70_00, amount: -70_00},
+      ],
+      ['reusedNumbers', 'unbalanced'],
+    ],
+  ] as const
+  for (const [kind, rows, expected] of books) {
+    const tests = `${ledgerAddress(await ledgerOf(parts, {id: engagementId, unitId: unit}, kind, rows))}/tests`
+    await auditor.client.post(tests)
+    await runJobs(parts)
+    const lines: (Line & {href: string})[] = (await read(auditor, tests)).groups.flatMap(
+      ({tests}: {tests: Line[]}) => tests,
+    )
+    const found = lines.filter(({hits}) => hits)
+    t.deepEqual(
+      found.map(({kind}) => kind),
+      [...expected],
+    )
+    for (const lang of ['th', 'en'] as const) {
+      await parts.db.updateTable('account').set({lang}).where('id', '=', auditor.accountId).execute()
+      for (const address of [tests, ...found.flatMap(({href, kind}) => [href, `${tests}/${kind}`])])
+        t.is((await auditor.client.get(address)).status, 200, `${lang} ${address}`)
+    }
+  }
 })
