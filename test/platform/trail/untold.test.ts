@@ -28,6 +28,7 @@ const untold: Reasons = {
     'committeeMember.office',
   'is saved while somebody types; the event of the minutes tells it': 'agendaItem.discussion',
   'is for the person and his assessor; the result is told': 'appraisalItem.selfScore appraisalShare.selfComment',
+  'is known when the last piece of a new file is written': 'file.sha256',
   'is about a file that is deleted after some days': 'import.*',
 }
 
@@ -46,7 +47,7 @@ const untoldAtFirst: Reasons = {
   'says how the record came about':
     'account.lang decision.amount decision.note mandate.matters appraisalReview.agrees correctionRequest.asked ' +
     'crossReference.fromKind crossReference.toKind decision.matter engagementSample.size ' +
-    'engagementSample.populationHash file.sha256 mandate.awaitsSecond ' +
+    'engagementSample.populationHash mandate.awaitsSecond ' +
     'officialEntry.deed personnelOrder.origin qualityAssessment.kind qualityAssessment.onPaper ' +
     'resolution.members resolution.entitled resolution.present',
 }
