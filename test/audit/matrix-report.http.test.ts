@@ -38,7 +38,7 @@ test('the plan prints the matrix; the draft and the report tell its gaps, the gr
   }
   const plan = `${engagement}/plan/print`
   for (const text of [(await chief.client.get(plan)).text, await inWord(office, plan)]) {
-    t.regex(text, /ซื้อซ้ำ.*ลงนามในระบบ.*เสี่ยงที่คุมได้.*โอกาส.3.*ผลกระทบ.4.*หัวหน้าพัสดุ.·.ทุกครั้ง.·.แบบป้องกัน.*วิธีลับหนึ่ง/s)
+    t.regex(text, /ซื้อซ้ำ.*ลงนามในระบบ.*เสี่ยงที่คุมได้.*สูง.\(12\)\s*3×4.*หัวหน้าพัสดุ.·.ทุกครั้ง.·.แบบป้องกัน.*วิธีลับหนึ่ง/s)
     t.notRegex(text, /พบผิด/, 'results came after the signatures')
   }
   t.regex(await inWord(office, `${matrix}/print`), /พบถูก.*พบผิด/s)

@@ -32,7 +32,7 @@ export function matrixBlocks(
     figure(String(row.number)),
     stacked(row.subject, `วัตถุประสงค์: ${row.objective}`),
     stacked(row.risk),
-    stacked(levelBadge(row, words).label, `โอกาส ${row.likelihood}`, `ผลกระทบ ${row.impact}`),
+    stacked(levelBadge(row, words).label, `${row.likelihood}×${row.impact}`),
     stacked(row.control ?? words('matrix.standing.no-control'), beside(controlSaid(row, words))),
     stacked(row.test, listed('แนวการตรวจสอบข้อ', numbers(row))),
     ...(results ? [resultCell(row, standingOf(row), results.findings)] : []),
