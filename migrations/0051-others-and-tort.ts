@@ -22,7 +22,6 @@ export async function up(db: AnyDatabase) {
   await addColumn(db, 'finding', 'reply_due_on', day({nullable: true}))
   await createIndex(db, 'finding', 'finding_by_auditable', ['auditable_id'])
   await createIndex(db, 'finding', 'finding_by_reply', ['unit_id', 'reply_due_on'])
-  await createIndex(db, 'finding', 'finding_by_damage', ['unit_id', 'state', 'damage'])
   await createTable(
     db,
     'source_reply',

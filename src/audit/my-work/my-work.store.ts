@@ -79,23 +79,22 @@ export const openNotes = ({db, ability}: Me) =>
     .execute()
 
 /**
- * The latest answers to the open findings of his teams and of other bodies, which have no team. An objection waits for
- * the auditors' reply; an agreement only until it is followed up or has gone to the governor.
+ * The latest answers to open findings. An objection waits for the auditors' reply; an agreement only until it is
+ * followed up or has gone to the governor. Not narrowed to his teams: that would walk all their closed findings too.
  */
-export const answersThatCame = (me: Me) =>
-  me.db
+export const answersThatCame = ({db, ability}: Me) =>
+  db
     .selectFrom('finding')
     .innerJoin('findingResponse as answer', 'answer.findingId', 'finding.id')
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .select(['finding.id', 'finding.title', 'finding.source', 'engagement.title as engagementTitle'])
-    .select(['answer.stance', 'answer.confirmedOn'])
-    .where(visible(me.ability, 'follow-up', 'Finding', 'finding'))
+    .select(['finding.engagementId', 'answer.stance', 'answer.confirmedOn'])
+    .where(visible(ability, 'follow-up', 'Finding', 'finding'))
     .where('finding.state', 'in', openStates)
     .where('answer.confirmedOn', 'is not', null)
     .where('answer.repliedOn', 'is', null)
     .where((where) =>
       where.and([
-        where.or([where('finding.engagementId', 'is', null), where('finding.engagementId', 'in', teamsOf(me))]),
         where.or([
           where('answer.stance', '<>', 'agree'),
           where.and([

@@ -72,14 +72,23 @@ async function notes(me: Me): Promise<Task[]> {
   })
 }
 
+/** Tells by its engagement whether a finding is his. One of another body has none, and is everybody's. */
+async function findingsOf(me: Me): Promise<(engagementId: string | null) => boolean> {
+  const teams = await teamsOf(me).execute()
+  return (id) => id === null || teams.some(({engagementId}) => engagementId === id)
+}
+
 async function answers(me: Me): Promise<Task[]> {
-  return (await answersThatCame(me)).map(({id, title, source, engagementTitle, stance, confirmedOn}) => ({
-    label: say(stance === 'agree' ? 'answer' : 'objection', {title}),
-    about: engagementTitle === null ? {key: `followUp.source.${source}`} : say('within', {title: engagementTitle}),
-    href: `${findingAddress(id)}#follow-up`,
-    dueOn: null,
-    cameOn: confirmedOn ?? me.today,
-  }))
+  const [came, onTeam] = await Promise.all([answersThatCame(me), findingsOf(me)])
+  return came
+    .filter(({engagementId}) => onTeam(engagementId))
+    .map(({id, title, source, engagementTitle, stance, confirmedOn}) => ({
+      label: say(stance === 'agree' ? 'answer' : 'objection', {title}),
+      about: engagementTitle === null ? {key: `followUp.source.${source}`} : say('within', {title: engagementTitle}),
+      href: `${findingAddress(id)}#follow-up`,
+      dueOn: null,
+      cameOn: confirmedOn ?? me.today,
+    }))
 }
 
 async function editions(me: Me): Promise<Task[]> {
@@ -107,8 +116,7 @@ async function replies(me: Me): Promise<Task[]> {
  * of the unit also sees those that nobody has taken or that are overdue.
  */
 async function torts(me: Me): Promise<Task[]> {
-  const [open, teams] = await Promise.all([tortsOf(me.db, me.ability, 'open', me.today), teamsOf(me).execute()])
-  const onTeam = (id: string | null) => id === null || teams.some(({engagementId}) => engagementId === id)
+  const [open, onTeam] = await Promise.all([tortsOf(me.db, me.ability, 'open', me.today), findingsOf(me)])
   return open.flatMap((tort) => {
     const {auditorId, due} = tort
     const watches = can(me.ability, 'settle', 'TortCase', tort) && (auditorId === null || (due && due.on < me.today))
