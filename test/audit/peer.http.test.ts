@@ -60,7 +60,7 @@ test('a peer signs in and sees the engagement he was asked for, and no other', a
   const page = await read(peer, engagement)
   t.deepEqual(
     page.rooms.map(({href}: {href: string}) => href.slice(engagement.length)),
-    ['/matrix', '/programme', '/papers', '/team'],
+    ['/matrix', '/programme', '/papers', '/ledgers', '/team'],
   )
   t.is(page.editPlan, null)
   t.is(page.cancel, null)
@@ -77,7 +77,7 @@ onceOf(test)('a peer opens no other address of the house, and changes nothing bu
     '/audit/engagements/:id',
     '/audit/engagements/:id/team',
   ]
-  const reviewed = /^\/audit\/engagements\/:id\/(programme|papers)/
+  const reviewed = /^\/audit\/engagements\/:id\/(programme|papers|ledgers)/
   // everything else that belongs to the engagement can be read
   const beside = /^GET \/audit\/engagements\/:id\/(plan\/print|matrix|matrix\/print|meetings|hours)$/
   const found: string[] = []
