@@ -134,6 +134,7 @@ export const editionsProposed = ({db, ability, accountId}: Me) =>
       'engagement.title as engagementTitle',
     ])
     .where('findingEdition.state', '=', 'proposed')
+    .where('finding.state', 'in', openStates)
     .where(visible(ability, 'draft', 'Finding', 'finding'))
     .where((where) =>
       where.or([
