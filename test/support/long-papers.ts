@@ -45,6 +45,8 @@ export const longPapers = (lengths: readonly number[]) =>
 /** Whether a page has nothing of the paper's text: it is blank, or has only the closing words or a signature. */
 export const isBare = (page: string): boolean => !page.includes(lastWords) && !/ระเบ/.test(page)
 
+const before = 'การตรวจสอบการเบิกจ่ายเงินของหน่วยงานในจังหวัดตามที่ได้รับมอบ'
+
 const numbers = ['1', '2569', '0017.6/412.1', '12,345,678.50', '100%', '12/2569']
 
 /** Numbers in columns that long texts press together, in a table with more and more of them, and at the ends of lines. */
@@ -52,6 +54,14 @@ export const numberedPaper = [
   ...numbers.map((each) => table(['ที่', 'เรื่อง', 'ปี'], [[each, words.repeat(12), `พ.ศ. ${each}`]])),
   table([...numbers.map(() => 'จำนวน'), 'เรื่อง', 'หน่วยงาน'], [[...numbers, words.repeat(2), words]]),
   ...numbers.flatMap((each) => Array.from({length: 12}, (_, at) => text(`${words} ${'และ '.repeat(at)}เป็น${each}บาท`))),
+  ...[' 2569', ' (2569)'].flatMap((each) =>
+    ['', 'ที่', 'และ'].flatMap((shift) =>
+      Array.from(
+        {length: 12},
+        (_, at) => `<p>${before}การตรวจสอบ${'งาน'.repeat(at + 6)}${shift}ของกลุ่มจังหวัด${each}</p>`,
+      ),
+    ),
+  ),
 ].join('')
 
 /** The numbers of a text, in order of their digits. One that is broken over two lines comes out as two others. */

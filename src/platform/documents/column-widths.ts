@@ -60,7 +60,7 @@ export function columnWidths({columns, figures}: Measured, width: number, letter
     // the first text is the heading, which may wrap
     const unbroken = texts.map((text, row) => (figures[at] && row > 0 ? widest(text.split('\n')) : longestWord(text)))
     const least = unbroken.reduce((most, each) => Math.max(most, each), number)
-    return {number: room(number), least: room(least), most: room(widest(lines))}
+    return {number: room(number), least: room(least), most: room(Math.max(least, widest(lines)))}
   })
   const least = needs.reduce((sum, need) => sum + need.least, 0)
   const most = needs.reduce((sum, need) => sum + need.most, 0)

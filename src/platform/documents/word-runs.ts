@@ -14,12 +14,17 @@ export type Manner = {size: number; bold?: boolean; white?: White}
 /** Text in one style, a gap filled by a tab, or a picture. */
 type Piece = {text: string; bold: boolean; size: number} | {tab: 'plain' | 'dotted'; size: number} | {picture: string}
 
+/** LibreOffice ends a line between any two digits of a number whose language is Thai. */
+const notThai = {value: 'en-US', bidirectional: 'en-US'}
+
+const number = /([(“]?[\d๐-๙](?:[\d๐-๙,./:–-]*[\d๐-๙])?[)”%]?)/
+
 /**
  * A run of Thai text, marked as complex script including its digits and Latin letters, as Word does with typed Thai.
  */
 class ThaiRun extends TextRun {
-  constructor(options: {text: string; bold: boolean; size: number}) {
-    super({...options, sizeComplexScript: options.size, font})
+  constructor(options: {text: string; bold: boolean; size: number}, isNumber: boolean) {
+    super({...options, sizeComplexScript: options.size, font, ...(isNumber && {language: notThai})})
     this.properties.push(new OnOffElement('w:cs'))
   }
 }
@@ -37,7 +42,7 @@ export function linesOf(nodes: readonly PaperNode[], manner: Manner): ParagraphC
       lines.at(-1)?.push({...piece, text})
     }
   }
-  return lines.map((line) => trimmed(line, manner).map(runOf))
+  return lines.map((line) => trimmed(line, manner).flatMap(runsOf))
 }
 
 function pieces(nodes: readonly PaperNode[], manner: Manner): Piece[] {
@@ -84,7 +89,7 @@ export const apart = (nodes: readonly PaperNode[], manner: Manner): ParagraphChi
   nodes
     .filter((node) => typeof node !== 'string')
     .flatMap((node, at) => [
-      ...(at > 0 ? [runOf({tab: 'plain', size: manner.size})] : []),
+      ...(at > 0 ? runsOf({tab: 'plain', size: manner.size}) : []),
       ...linesOf(node.children, manner).flat(),
     ])
 
@@ -99,16 +104,14 @@ function trimmed(line: Piece[], {white}: Manner): Piece[] {
 
 const thai = /[\u0e01-\u0e5b]/
 
-function runOf(piece: Piece): ParagraphChild {
-  if ('picture' in piece) return pictureOf(piece.picture)
-  if ('tab' in piece)
-    return new TextRun({
-      children: [new Tab()],
-      size: piece.size,
-      font,
-      ...(piece.tab === 'dotted' ? {underline: {type: UnderlineType.DOTTED}} : {}),
-    })
-  return thai.test(piece.text) ? new ThaiRun(piece) : new TextRun({...piece, sizeComplexScript: piece.size, font})
+function runsOf(piece: Piece): ParagraphChild[] {
+  if ('picture' in piece) return [pictureOf(piece.picture)]
+  if ('tab' in piece) {
+    const dotted = piece.tab === 'dotted' && {underline: {type: UnderlineType.DOTTED}}
+    return [new TextRun({children: [new Tab()], size: piece.size, font, ...dotted})]
+  }
+  if (!thai.test(piece.text)) return [new TextRun({...piece, sizeComplexScript: piece.size, font})]
+  return piece.text.split(number).flatMap((text, at) => (text ? [new ThaiRun({...piece, text}, at % 2 === 1)] : []))
 }
 
 /** 28 mm at 96 dots an inch. */

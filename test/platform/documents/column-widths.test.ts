@@ -42,3 +42,11 @@ test('where not every word finds room, the narrow columns keep theirs', (t) => {
   t.is(number, 1.5 * 120 + 160)
   t.true(others.every((each) => each > number))
 })
+
+test('a column of one word is no narrower beside a long text', (t) => {
+  const columns = [
+    ['คะแนน', '4.0'],
+    ['เรื่อง', 'ตรวจสอบ'.repeat(40)],
+  ]
+  t.true((columnWidths({columns, figures: [true, false]}, 9000, 120, 160)[0] ?? 0) >= 5.5 * 120 + 160)
+})
