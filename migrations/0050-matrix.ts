@@ -41,6 +41,7 @@ export async function up(db: AnyDatabase) {
       result_note: text({nullable: true}),
       result_on: day({nullable: true}),
       result_by_name: name({nullable: true}),
+      after_draft_on: day({nullable: true}),
       version: version(),
     },
     {index: {matrix_row_by_engagement: ['engagement_id', 'position']}},

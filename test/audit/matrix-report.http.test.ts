@@ -1,7 +1,8 @@
 import test from 'ava'
 import {startingRows} from '../../src/audit/matrix/library/library.ts'
 import {templateForm, wordsOf} from '../../src/audit/matrix/matrix.ts'
-import {send} from '../support/audit-plans.ts'
+import {wordsOf as pageWords} from '../support/answers.ts'
+import {read, send} from '../support/audit-plans.ts'
 import {engagementOffice, fill, type Office, stages} from '../support/engagement-walk.ts'
 import {row, rowsOf, uncontrolled} from '../support/matrices.ts'
 import {documentOf} from '../support/word.ts'
@@ -59,6 +60,40 @@ test('the plan prints the matrix; the draft and the report tell its gaps, the gr
       t.is((await client.get(page)).status, 404, page)
     for (const page of ['/', '/audits', `/audits/findings/${made.finding}`, '/trail'])
       t.notRegex((await client.get(page)).text, /เสี่ยงที่|วิธีลับ|\/matrix/, page)
+  }
+})
+
+test('a result is judged again when its finding is withdrawn, and the report says what the draft did not have', async (t) => {
+  const office = await engagementOffice(t)
+  const {engagement, people, made} = office
+  const {auditor, chief, governor} = people
+  const [matrix, report] = [`${engagement}/matrix`, `${engagement}/report`]
+  const record = async (at: number, result: string, resultNote: string) =>
+    fill(t, auditor, (await rowsOf(auditor, matrix))[at]?.record ?? null, {result, resultNote})
+  for (const {state, come} of stages.slice(0, 6)) {
+    await come(t, office)
+    if (state === 'notified') for (const each of rows) await send(t, auditor, `${matrix}/rows`, each)
+    if (state !== 'draft-report') continue
+    for (const at of [0, 1, 2]) await record(at, 'failed', `พบผิด ${at}`)
+    const [, , bad, bare] = await rowsOf(auditor, matrix)
+    for (const each of [bad, bare])
+      await send(t, auditor, `${matrix}/findings`, {rowId: each?.id ?? '', findingId: made.finding ?? ''})
+  }
+  await fill(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: ''})
+  const blocks = async () => JSON.stringify((await read(chief, report)).blocks)
+  const edition = await fill(t, auditor, `/audit/findings/${made.finding}/editions/withdrawal`, {reason: 'พบเอกสาร'})
+  await send(t, chief, `${edition}/issue`, {letter: '', version: '1'})
+  t.regex(await blocks(), /ทบทวนผลการทดสอบ/)
+  await record(0, 'failed', 'พบผิด 0')
+  t.notRegex(await pageWords(chief, `${report}/print`), /ไม่อยู่ในร่างรายงาน/, 'the same again is no change')
+  await record(1, 'in-part', 'พบผิดเพิ่ม')
+  await record(2, 'effective', 'เอกสารครบ')
+  t.notRegex(await blocks(), /ทบทวนผลการทดสอบ/)
+  for (const page of [report, `${report}/print`]) {
+    const text = await pageWords(governor, page)
+    t.regex(text, /เสี่ยงที่ไม่มีใครคุม.*ข้อตรวจพบที่ 1 ถอนแล้ว.*พบผิดเพิ่ม.*ไม่อยู่ในร่างรายงาน/, page)
+    t.is(text.match(/ไม่อยู่ในร่างรายงาน/g)?.length, 1)
+    t.regex(text, /ภายหลังส่งร่างรายงาน ได้บันทึกว่าการควบคุมมีประสิทธิผลสำหรับความเสี่ยง “เสี่ยงที่คุมไม่ได้”/)
   }
 })
 

@@ -4,6 +4,7 @@ import type {Day} from '../../platform/thai/day.ts'
 import {awaitsReply} from '../finding/answer/answer.ts'
 import {missingParts} from '../finding/finding.ts'
 import {awaitsAnswer} from '../finding/follow-up/follow-up.ts'
+import {isInDoubt} from '../matrix/matrix.ts'
 import {isMatrixApproved, isProgrammeApproved} from '../programme/programme.ts'
 import {type Block, engagementAddress, isConsulting} from './engagement.ts'
 import {type EngagementFile, teamOf} from './read-engagement.ts'
@@ -77,6 +78,11 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     const open = file.papers.filter(({state}) => state !== 'reviewed').length
     return [
       ...unless(isMatrixApproved(file), file, 'matrixNotReviewed', '/programme'),
+      ...file.matrix
+        .filter((row) => isInDoubt(row, file.findings))
+        .map(({id, number}) =>
+          block({key: 'engagement.block.resultInDoubt', values: {number}}, file.engagement.id, `/matrix/rows/${id}`),
+        ),
       ...counted(open, file, 'papersUnreviewed', '/papers'),
       ...counted(file.findings.filter(waits).length, file, 'responsesMissing', '/findings'),
       ...counted(unreplied, file, 'repliesMissing', '/findings'),

@@ -9,7 +9,7 @@ import {inspectedFinding} from '../finding/finding.store.ts'
 import {reportedStanding, summaryOf} from './matrix.paper.ts'
 import {matrixOf} from './matrix.store.ts'
 import {gapsOf, matrixAddress} from './matrix.ts'
-import {findingLink, findingsOn, levelBadge, noteOf, rowLink} from './matrix-words.ts'
+import {caveatsOf, findingLink, findingsOn, levelBadge, noteOf, rowLink} from './matrix-words.ts'
 
 /** The rows on which a finding hangs. The agency, which reads the finding but does not inspect it, gets no panel. */
 export const matrixPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
@@ -40,6 +40,7 @@ export const gapsShown = ({engagement, matrix, findings}: EngagementFile, t: Tra
           level: levelBadge(row, t).label,
           control: row.control,
           note: noteOf(row),
+          caveats: caveatsOf(row, findings, t),
           findings: findingsOn(row, findings).map((each) => findingLink(each, t)),
         })),
       }

@@ -2,7 +2,7 @@
 import type {Translate} from '../../platform/messages/index.ts'
 import {findingAddress} from '../finding/finding.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import {levelOf, type MatrixRow, rowAddress, type Standing, standingOf} from './matrix.ts'
+import {levelOf, type MatrixRow, retractedOn, rowAddress, type Standing, standingOf} from './matrix.ts'
 import type {RowWords} from './tables.ts'
 
 const levelTones = {high: 'attention', medium: 'info', low: 'neutral'}
@@ -57,6 +57,12 @@ export const rowLink = (row: MatrixRow, t: Translate) => ({
 /** The findings on a row that were not withdrawn. */
 export const findingsOn = ({findingIds}: MatrixRow, findings: readonly FindingTable[]): FindingTable[] =>
   findings.filter(({id, state}) => findingIds.includes(id) && state !== 'withdrawn')
+
+/** What a reader of the report must know of a gap besides. */
+export const caveatsOf = (row: MatrixRow, findings: readonly FindingTable[], t: Translate): string[] => [
+  ...retractedOn(row, findings).map(({number}) => t('matrix.retracted', {number})),
+  ...(row.afterDraftOn === null ? [] : [t('matrix.afterDraft', {day: row.afterDraftOn})]),
+]
 
 export const findingLink = ({id, number, title}: FindingTable, t: Translate) => ({
   label: t('finding.numbered', {number, title}),

@@ -4,12 +4,12 @@ import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import {hasReached, isConsulting} from '../engagement/engagement.ts'
-import {proceduresInFile} from '../engagement/engagement-file.store.ts'
+import {findingsInFile, proceduresInFile} from '../engagement/engagement-file.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {links, linksWhere, matrixOf, rows} from './matrix.store.ts'
-import {clashes, handsOf, type MatrixRow, mostRows, type RowInput, wordsOf} from './matrix.ts'
+import {clashes, handsOf, isRetracted, type MatrixRow, mostRows, type RowInput, wordsOf} from './matrix.ts'
 import type {MatrixRowTable, RowWords, TestResult} from './tables.ts'
 
 /** The engagement, locked, while its matrix can change. @throws Refusal not-found: consulting; conflict: reported */
@@ -39,10 +39,14 @@ export async function appendRows(work: Work, engagement: EngagementTable, some: 
   const held = await matrixOf(work.db, engagement.id)
   if (held.length + some.length > mostRows) throw invalidField('', 'matrix.problem.full', {most: mostRows})
   const next = Math.max(0, ...held.map(({position}) => position)) + 1
-  const own = {engagementId: engagement.id, hands: withHand(work, {hands: '[]'})}
+  const own = {engagementId: engagement.id, hands: withHand(work, {hands: '[]'}), ...afterDraft(work, engagement, true)}
   const given = some.map((each, at) => ({...wordsOf(each), ...own, position: next + at}))
   return rows.addAll(work, given, 'row-added', {unitId: engagement.unitId})
 }
+
+/** The agency has only the gaps of the draft, so the report says which rows have changed since. */
+const afterDraft = ({today}: Work, {draftIssuedOn}: EngagementTable, changed: boolean) =>
+  changed && draftIssuedOn !== null ? {afterDraftOn: today} : {}
 
 /** Whoever writes part of the matrix cannot approve the programme. */
 const withHand = ({actor}: Work, row: Pick<MatrixRowTable, 'hands'>): string =>
@@ -95,7 +99,9 @@ export async function changeRow(work: Work, engagementId: string, id: string, gi
   const relinked = await setProcedures(work, engagement, {id, risk: given.risk}, given.procedures)
   const untested = before.result !== null && before.control !== given.control
   const hands = relinked || differs(before, words) ? withHand(work, before) : before.hands
-  const changes = {...words, hands, ...(untested && noResult)}
+  const {risk, control, likelihood, impact} = words
+  const late = afterDraft(work, engagement, differs(before, {risk, control, likelihood, impact}))
+  const changes = {...words, hands, ...late, ...(untested && noResult)}
   await rows.change(work, before, changes, 'row-changed', {unitId: engagement.unitId})
   await approveWhereFree(work, engagement)
   return untested
@@ -115,6 +121,7 @@ type Result = {result: TestResult; resultNote: string; version: number}
 
 /**
  * Records what the test of a control showed, or why there was none. It goes into the report under no further signature.
+ * Findings that were withdrawn are taken off the row, as this result stands without them.
  * @throws Refusal forbidden: impaired; conflict: before fieldwork, without a control, or changed meanwhile
  */
 export async function recordResult(work: Work, engagementId: string, id: string, {version, ...given}: Result) {
@@ -123,6 +130,12 @@ export async function recordResult(work: Work, engagementId: string, id: string,
   if (!hasReached(engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
   const row = await rows.locked(work, id, version, {engagementId})
   if (row.control === null) throw conflict('matrix.problem.nothingToTest')
-  const changes = {...given, resultOn: work.today, resultByName: work.actor.name}
-  await rows.change(work, row, changes, 'result-recorded', {unitId: engagement.unitId})
+  const {unitId} = engagement
+  const late = afterDraft(work, engagement, differs(row, given))
+  const changes = {...given, ...late, resultOn: work.today, resultByName: work.actor.name}
+  await rows.change(work, row, changes, 'result-recorded', {unitId})
+  const findings = await findingsInFile(work.db, engagementId)
+  for (const link of await linksWhere(work.db, {rowId: id}))
+    if (findings.some((each) => each.id === link.findingId && isRetracted(each)))
+      await links.remove(work, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
 }

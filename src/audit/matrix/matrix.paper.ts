@@ -4,7 +4,7 @@ import {translator} from '../../platform/messages/index.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import {gapsOf, levelOf, levelsFrom, type MatrixRow, type Standing, standingOf} from './matrix.ts'
-import {controlSaid, findingsOn, levelBadge, noteOf} from './matrix-words.ts'
+import {caveatsOf, controlSaid, findingsOn, levelBadge, noteOf} from './matrix-words.ts'
 
 const words = translator('th')
 
@@ -18,7 +18,7 @@ const listed = (label: string, numbers: readonly number[]) => numbers.length > 0
 function resultCell(row: MatrixRow, standing: Standing, findings: Read['findings']) {
   const numbers = findingsOn(row, findings).map(({number}) => number)
   const said = [words(`matrix.standing.${standing}`), noteOf(row)].filter(Boolean).join(': ')
-  return stacked(said, listed('ข้อตรวจพบที่', numbers))
+  return stacked(said, listed('ข้อตรวจพบที่', numbers), ...caveatsOf(row, findings, words).map(beside))
 }
 
 /** `results`: with what the tests showed, and the findings of these that hang on each row. Null for the plan. */
@@ -46,7 +46,7 @@ export function reportedStanding(row: MatrixRow): Exclude<Standing, 'open'> {
   return standing === 'open' ? 'not-tested' : standing
 }
 
-/** How many risks and controls there are, and how they fared. */
+/** How many risks and controls there are, and how they fared. No gap of the draft goes without a word. */
 export function summaryOf(matrix: readonly MatrixRow[]): string {
   const count = (standing: Standing) => matrix.filter((row) => reportedStanding(row) === standing).length
   const risks = new Set(matrix.map(({subject, risk}) => JSON.stringify([subject, risk]))).size
@@ -54,10 +54,13 @@ export function summaryOf(matrix: readonly MatrixRow[]): string {
   const fared = (['effective', 'in-part', 'failed', 'not-tested'] as const)
     .filter((standing) => count(standing) > 0)
     .map((standing) => `${words(`matrix.standing.${standing}`)} ${count(standing)} รายการ`)
+  const cleared = matrix.filter(({result, afterDraftOn}) => result === 'effective' && afterDraftOn !== null)
   return [
     `ได้ประเมินความเสี่ยง ${risks} ข้อ`,
     bare > 0 && `ในจำนวนนี้ไม่มีการควบคุม ${bare} ข้อ`,
     controls > 0 && `การควบคุมที่ประเมินมี ${controls} รายการ ได้แก่ ${fared.join(' ')}`,
+    cleared.length > 0 &&
+      `ภายหลังส่งร่างรายงาน ได้บันทึกว่าการควบคุมมีประสิทธิผลสำหรับความเสี่ยง ${cleared.map(({risk}) => `“${risk}”`).join(' ')}`,
   ]
     .filter(Boolean)
     .join(' ')

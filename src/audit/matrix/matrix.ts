@@ -3,6 +3,7 @@ import {z} from 'zod'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {choice, optionalChoice, optionalText, requiredText, ticked} from '../../platform/http/fields.ts'
 import {engagementAddress} from '../engagement/engagement.ts'
+import type {FindingTable} from '../finding/tables.ts'
 import type {MatrixRowTable, RowWords, TestResult} from './tables.ts'
 
 export const matrixAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/matrix`
@@ -87,6 +88,16 @@ export const gapsOf = (matrix: readonly MatrixRow[]): MatrixRow[] =>
 
 /** The auditors know that something is amiss here, so a finding is to be expected. */
 export const isWeak = (row: MatrixRow): boolean => ['no-control', 'in-part', 'failed'].includes(standingOf(row))
+
+/** Withdrawn after the agency had it. */
+export const isRetracted = ({state, issuedOn}: FindingTable): boolean => state === 'withdrawn' && issuedOn !== null
+
+export const retractedOn = ({findingIds}: MatrixRow, findings: readonly FindingTable[]): FindingTable[] =>
+  findings.filter((each) => findingIds.includes(each.id) && isRetracted(each))
+
+/** Its result may rest on what the auditors no longer hold, so they record it again before the report goes up. */
+export const isInDoubt = (row: MatrixRow, findings: readonly FindingTable[]): boolean =>
+  (row.result === 'failed' || row.result === 'in-part') && retractedOn(row, findings).length > 0
 
 /** It says how to test, but no procedure of the programme does so. */
 export const lacksProcedure = ({test, procedureIds}: MatrixRow): boolean => test !== null && procedureIds.length === 0

@@ -35,6 +35,8 @@ export type MatrixRowTable = RowWords & {
   resultNote: string | null
   resultOn: string | null
   resultByName: string | null
+  /** The last day on which what a report tells of it changed after the draft had gone to the agency. */
+  afterDraftOn: string | null
   version: number
 }
 
