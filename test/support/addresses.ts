@@ -437,6 +437,8 @@ export const addresses: Record<string, May> = {
   'GET /audit/findings/editions/:id': seesAuditors,
   'GET /audit/findings/editions/:id/print': seesAuditors,
   'POST /audit/findings/editions/:id/issue': audits,
+  'GET /audit/findings/editions/:id/letter': audits,
+  'POST /audit/findings/editions/:id/letter': audits,
   'GET /audit/findings/editions/:id/drop': audits,
   'POST /audit/findings/editions/:id/drop': audits,
   'GET /audit/findings/editions/:id/proposal': headsAudit,

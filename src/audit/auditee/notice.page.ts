@@ -117,11 +117,15 @@ type NoticeRead = {
   requests: DocumentRequestTable[]
   findings: AgencyFindingRow[]
   orders: Awaited<ReturnType<typeof ordersGiven>>
+  since: {text: string; findingId: string}[]
   successor: Successor | null
 }
 
-export function noticePage({notice, requests, findings, orders, successor}: NoticeRead, reader: PageReader) {
+export function noticePage({notice, requests, findings, orders, since, successor}: NoticeRead, reader: PageReader) {
   const {lang, t} = reader
+  const items = since
+    .filter(({findingId}) => findings.some(({id}) => id === findingId))
+    .map(({text, findingId}) => ({text, href: agencyFindingAddress(findingId)}))
   const fact = (label: string, day: string | null, note: string | null = null) =>
     day === null ? [] : [{label: t(label), value: formatDay(day, lang, 'long'), href: null, note}]
   return {
@@ -145,6 +149,7 @@ export function noticePage({notice, requests, findings, orders, successor}: Noti
     ],
     requests: requests.map((row) => requestItem(row, reader)),
     findings: findings.map((row) => findingItem(row, reader)),
+    since: items.length > 0 ? {tone: 'attention', title: t('edition.sinceDecision'), text: null, items} : null,
     orders,
     governorWords: orders[0]?.governorWords ?? null,
   }

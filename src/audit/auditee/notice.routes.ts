@@ -7,6 +7,7 @@ import {idPattern} from '../../platform/ids.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {readerOf} from '../reader.ts'
+import {editionsSince} from '../report/report-since.page.ts'
 import {owedRequests, requestsOf} from '../request/document-request.store.ts'
 import {agencyRequestRoutes} from './delivery.routes.ts'
 import {agencyFindingRoutes} from './finding.routes.ts'
@@ -48,6 +49,7 @@ async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
     requests: await requestsOf(db, reader.ability, id),
     findings: await findingsOfNotice(db, reader.ability, id),
     orders: await ordersGiven(db, notice),
+    since: await editionsSince(db, id, reader.t),
     successor: notice.agencyClosedOn === null ? null : await successorOf(db, notice.agencyId),
   }
   show(ctx, parts, 'audit/auditee/notice', noticePage(read, reader))

@@ -25,15 +25,20 @@ async function answersSince(db: Reader, {id, reportSubmittedOn}: Reported) {
   )
 }
 
+/** The amendments and withdrawals that the governor approved after he had decided on the report. */
+export const editionsSince = async (db: Reader, engagementId: string, t: Translate) =>
+  (await editionsIssuedIn(db, engagementId))
+    .filter(({way}) => way === 'governor')
+    .map((each) => ({...editionNote(each, t), findingId: each.findingId}))
+
 /** The answers and editions that the report does not have. */
 export async function sinceReport(db: Reader, engagement: Reported, t: Translate) {
   if (engagement.reportSubmittedOn === null) return []
-  const editions = (await editionsIssuedIn(db, engagement.id)).filter(({way}) => way === 'governor')
   const answers = (await answersSince(db, engagement)).map(({finding, answer}) => ({
     text: t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''}),
     href: findingAddress(finding.id),
   }))
-  return [...answers, ...editions.map((each) => editionNote(each, t))]
+  return [...answers, ...(await editionsSince(db, engagement.id, t))]
 }
 
 /** While the report waits for its decision, whoever reads it also reads the answers that it does not have. */

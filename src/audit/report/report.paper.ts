@@ -12,6 +12,7 @@ import {reportEnded} from './report.actions.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {disclosureOf, reportAddress, reportMatter} from './report.ts'
 import {reportDocument} from './report-document.ts'
+import {editionsSince} from './report-since.page.ts'
 
 export const reportSheet = memorandum({
   matter: reportMatter,
@@ -27,6 +28,7 @@ export const reportPaper: PaperKind = {
   href: reportAddress,
   draw: drawReport,
   printed: reportSheet,
+  since: editionsSince,
   ended: reportEnded,
 }
 

@@ -1,4 +1,5 @@
 // A paper's page: what is proposed, its route, and the form for whoever has to sign it now.
+import type {Note} from '../documents/index.ts'
 import {type FieldDefinition, formModel} from '../http/form.ts'
 import type {Given} from '../http/form-route.ts'
 import {newId} from '../ids.ts'
@@ -155,6 +156,7 @@ type Read = {
   files: object[]
   /** What other slices show beside the record while it waits, such as results of the rules. */
   panels: Panel[]
+  since: Note[]
   history: {events: TimelineEvent[]; all: string | null}
   given: Given
 }
@@ -173,6 +175,10 @@ export function decisionPage(read: Read, today: Day, t: Translate) {
     ],
     lead: t('decision.lead', {kind: read.kindLabel, name: decision.proposedByName, day: decision.proposedOn}),
     badge: stateBadge(decision.state, t),
+    since:
+      read.since.length > 0
+        ? {tone: 'attention', title: t('decision.changedAfter'), text: null, items: read.since}
+        : null,
     note: decision.readable ? decision.note : null,
     document: decision.readable ? shownDocument(contentOf(decision)) : null,
     subjectHref: read.subjectHref,

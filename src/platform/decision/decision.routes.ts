@@ -1,5 +1,5 @@
 import {can} from '../access/ability.ts'
-import {showDocument} from '../documents/index.ts'
+import {type Note, showDocument} from '../documents/index.ts'
 import {filesFor, storeFile} from '../files/index.ts'
 import type {Ctx} from '../http/context.ts'
 import {callerOf, type Done, formRoute, type Given} from '../http/form-route.ts'
@@ -25,6 +25,7 @@ import {
   newSignature,
   paperKinds,
   recall,
+  wentOut,
 } from './decision.ts'
 import {entitled, entitledSince, entitlement} from './entitled.ts'
 import {inboxRoutes} from './inbox.routes.ts'
@@ -95,6 +96,7 @@ async function showPaper(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
         kind && decision.state === 'open'
           ? await panelsOf(parts, caller, {subject: kind.subject, id: decision.subjectId}, lang)
           : [],
+      since: await sinceDecided(ctx, parts, decision),
       history: await timelineFor(parts, caller, 'Decision', decision.id, lang),
       given,
     },
@@ -104,6 +106,11 @@ async function showPaper(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   if (mine && !(await hasRead(parts.db, mine.accountId, [decision.id])).has(decision.id))
     await recordSeen(parts, caller, (work) => noteReading(work, decision))
   show(ctx, parts, 'decision/paper/show', page, given.status)
+}
+
+async function sinceDecided(ctx: Ctx, parts: Parts, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
+  if (!readable || !wentOut(state)) return []
+  return (await paperKinds(parts.slices)).get(matter)?.since?.(parts.db, subjectId, wordsFor(ctx)) ?? []
 }
 
 async function signOne(ctx: Ctx, parts: Parts): Promise<Done> {
@@ -185,5 +192,5 @@ async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
     from: kept?.letterhead ?? (await letterheadOf(parts, parts.db, unitId, proposedOn)),
     origin: parts.config.publicUrl ?? ctx.origin,
   })
-  await showDocument(ctx, parts, 'decision/paper/print', model)
+  await showDocument(ctx, parts, 'decision/paper/print', model, await sinceDecided(ctx, parts, decision))
 }

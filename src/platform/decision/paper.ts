@@ -1,7 +1,8 @@
 // A paper submitted for decision: what a slice provides for it, and the form that all papers share.
 import type {Office} from '../access/mandate.ts'
 import type {Reader} from '../db/database.ts'
-import type {PaperForm} from '../documents/index.ts'
+import type {Note, PaperForm} from '../documents/index.ts'
+import type {Translate} from '../messages/index.ts'
 import type {Day} from '../thai/day.ts'
 import type {Work} from '../work.ts'
 
@@ -92,6 +93,8 @@ export type PaperKind = {
   draw(db: Reader, subjectId: string, names?: Paper['names']): Promise<Paper | null>
   /** Its print page, which is kept when the paper is approved or noted. */
   printed?: PaperForm
+  /** What has changed in the record since the paper was approved or noted. It stands beside the paper. */
+  since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
   /** Brings the record into the state that follows from the decision. */
   ended(work: Work, subjectId: string, ended: Ended): Promise<void>
 }

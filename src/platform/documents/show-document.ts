@@ -19,9 +19,15 @@ export type PaperPage = Page & {back: string}
  * digits (`?digits=thai`), or with the model as JSON. It is one address, so whoever may open the page may have the
  * file.
  */
-export async function showDocument<Model extends PaperPage>(ctx: Ctx, parts: Parts, view: string, model: Model) {
+export async function showDocument<Model extends PaperPage>(
+  ctx: Ctx,
+  parts: Parts,
+  view: string,
+  model: Model,
+  notes: Note[] = [],
+) {
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, parts, view, model)
-  await sendPaper(ctx, parts, view, model)
+  await sendPaper(ctx, parts, view, model, {notes})
 }
 
 /** Said beside a paper, never within it. */

@@ -22,6 +22,8 @@ export const knownSettings = {
   'sessions.idleHours': {kind: 'number', default: 2, min: 1, max: 8},
   'sessions.absoluteHours': {kind: 'number', default: 12, min: 1, max: 24},
   'audit.secondLookDays': {kind: 'number', default: 3, min: 1, max: 60},
+  // no law sets it
+  'audit.answerAnewDays': {kind: 'number', default: 15, min: 1, max: 90},
   // in baht, for tests of ledgers; the office's own number, not read in the law
   'audit.procurementLimit': {kind: 'number', default: 500_000, min: 1, max: 1_000_000_000},
   // the most serious first: a finding of that level is reported to the governor at once

@@ -8,7 +8,7 @@ import {crumbsToFinding} from '../finding.page.ts'
 import type {FindingRow} from '../finding.store.ts'
 import {findingAddress, longParts} from '../finding.ts'
 import type {FindingEditionTable} from '../tables.ts'
-import {amounts, type Content, needsGovernor, usualAnswerDays} from './edition.ts'
+import {amounts, type Content, needsGovernor} from './edition.ts'
 
 type Of = {finding: FindingRow; engagement: EngagementTable}
 
@@ -34,9 +34,9 @@ export const withdrawalForm = (of: Of, given: Given, t: Translate) =>
   formPage(placeOf(of, 'withdrawal', t), [reason], given, t)
 
 /** `from`: an amendment that was dropped, whose words the form begins with. */
-type Asked = Of & {severities: readonly string[]; from: (FindingEditionTable & Content) | null}
+type Asked = Of & {severities: readonly string[]; usualDays: number; from: (FindingEditionTable & Content) | null}
 
-export function amendmentForm({severities, from, ...of}: Asked, given: Given, t: Translate) {
+export function amendmentForm({severities, usualDays, from, ...of}: Asked, given: Given, t: Translate) {
   const {finding} = of
   const part = (name: string) => ({name, label: `finding.field.${name}`})
   const options = [...new Set([...severities, finding.severity])].map((word) => ({value: word, label: word}))
@@ -53,6 +53,6 @@ export function amendmentForm({severities, from, ...of}: Asked, given: Given, t:
   return formPage(placeOf(of, 'amendment', t), fields, given, t, {
     ...valuesOf({...finding, ...from?.changes}, []),
     ...(from && {reason: from.reason}),
-    ...(given.values === null && {answerDays: String(from?.answerDays ?? usualAnswerDays)}),
+    ...(given.values === null && {answerDays: String(from?.answerDays ?? usualDays)}),
   })
 }

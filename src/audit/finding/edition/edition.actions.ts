@@ -27,7 +27,9 @@ import {
   contentOf,
   editionMatter,
   editionSubject,
+  isProposed,
   isWaiting,
+  lacksLetter,
   needsGovernor,
   type Wording,
   whyNoEdition,
@@ -89,16 +91,20 @@ export async function proposeWithdrawal(work: Work, id: string, given: {reason: 
 
 type Held = {engagement: EngagementTable; finding: FindingTable; edition: FindingEditionTable}
 
-/** A proposed edition with its finding and engagement, all locked. @throws Refusal not-found, forbidden, conflict */
-async function proposedEdition(work: Work, id: string, action: string, version: number | null): Promise<Held> {
+/** An edition with its finding and engagement, all locked. @throws Refusal not-found, forbidden */
+async function heldEdition(work: Work, id: string, action: string): Promise<Held> {
   const seen = await findings.one(work.db, work.ability, (await editionById(work.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
   const engagement = await engagementFor(work, seen.engagementId, action, null)
   const finding = await findings.held(work, seen.id, 'draft', null)
-  const edition = await editions.locked(work, id, null)
-  if (edition.state !== 'proposed') throw conflict('edition.problem.notProposed')
-  if (version !== null) assertUnchanged(edition, version)
-  return {engagement, finding, edition}
+  return {engagement, finding, edition: await editions.locked(work, id, null)}
+}
+
+async function proposedEdition(work: Work, id: string, action: string, version: number | null): Promise<Held> {
+  const held = await heldEdition(work, id, action)
+  if (!isProposed(held.edition)) throw conflict('edition.problem.notProposed')
+  if (version !== null) assertUnchanged(held.edition, version)
+  return held
 }
 
 const wayFor = async (work: Work, {engagement, edition}: Held) =>
@@ -117,6 +123,14 @@ export async function issueEdition(
   if (way === null || way === 'peer') throw forbidden('edition.problem.secondPerson')
   await putInForce(work, held, {way, letter, endedByName: work.actor.name})
   await keepIssued(work, parts, editionLetter, id, {on: work.today})
+}
+
+/** Puts the number that the registry gave on the letter. @throws Refusal conflict: it has one, or is not out */
+export async function numberLetter(work: Work, parts: Parts, id: string, {letter}: {letter: string}): Promise<void> {
+  const {finding, edition} = await heldEdition(work, id, 'work')
+  if (!lacksLetter(edition, finding)) throw conflict('edition.problem.numbered')
+  await editions.change(work, edition, {letter}, 'edition-numbered', {unitId: finding.unitId})
+  await keepIssued(work, parts, editionLetter, id, {on: work.today, reason: 'ลงเลขที่หนังสือ'})
 }
 
 /** Gives the edition up. The agency never learns of it. */

@@ -13,7 +13,7 @@ import type {PageReader} from '../../reader.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {findingAddress} from '../finding.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
-import {amendable, contentOf, editionAddress, isWaiting, needsGovernor, whyNoEdition} from './edition.ts'
+import {amendable, contentOf, editionAddress, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
 import {changesInWords, partInWords} from './edition.words.ts'
 
 type Words = Pick<PageReader, 'lang' | 't'>
@@ -116,6 +116,7 @@ export function editionPage(read: EditionRead, given: Given, reader: PageReader)
       again && whyNoEdition(finding, engagement) === null
         ? `${findingAddress(finding.id)}/editions/amendment?from=${edition.id}`
         : null,
+    numbering: drafts && lacksLetter(edition, finding) ? `${address}/letter` : null,
     print: edition.state === 'issued' ? `${address}/print` : null,
     papers: read.papers.map((paper) => ({...paper, badge: stateBadge(paper.state, t)})),
   }

@@ -9,6 +9,7 @@ import {queryOf} from '../../../platform/http/query.ts'
 import {readForm} from '../../../platform/http/read-form.ts'
 import {idPattern} from '../../../platform/ids.ts'
 import {conflict, forbidden, notFound, Refusal} from '../../../platform/refusal.ts'
+import {readSetting} from '../../../platform/settings/index.ts'
 import type {Parts, Routes} from '../../../platform/slice.ts'
 import {inWork, type Work} from '../../../platform/work.ts'
 import {engagementById} from '../../engagement/engagement.store.ts'
@@ -19,7 +20,14 @@ import {findingOf} from '../finding.routes.ts'
 import {inspectedFinding} from '../finding.store.ts'
 import {findingsAddress, withdrawal} from '../finding.ts'
 import {severitiesOn} from '../severity.ts'
-import {dropEdition, issueEdition, proposeAmendment, proposeWithdrawal, sendEditionUp} from './edition.actions.ts'
+import {
+  dropEdition,
+  issueEdition,
+  numberLetter,
+  proposeAmendment,
+  proposeWithdrawal,
+  sendEditionUp,
+} from './edition.actions.ts'
 import {editionLetter} from './edition.letter.ts'
 import {editionName, editionPage} from './edition.page.ts'
 import {editionPaper} from './edition.paper.ts'
@@ -32,7 +40,10 @@ import {
   editionDrop,
   editionIssue,
   editionSubject,
+  isProposed,
   isWaiting,
+  lacksLetter,
+  letterNumber,
   whyNoEdition,
 } from './edition.ts'
 import {amendmentForm, withdrawalForm} from './edition-form.page.ts'
@@ -82,6 +93,15 @@ export function editionRoutes(router: Routes, parts: Parts): void {
         decisionAddress(await sendEditionUp(work, parts, id, readForm(proposal, ctx.state.body))),
       ),
   })
+  formRoute(router, {
+    path: `${one}/letter`,
+    show: (ctx, given) => showNumbering(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'edition.said.numbered', async (work, id) => {
+        await numberLetter(work, parts, id, readForm(letterNumber, ctx.state.body))
+        return editionAddress(id)
+      }),
+  })
   router.get(`${one}/print`, async (ctx) =>
     showIssued(ctx as Ctx, parts, editionLetter, (await editionOf(ctx as Ctx, parts)).edition.id),
   )
@@ -114,7 +134,8 @@ async function showAmendment(ctx: Ctx, parts: Parts, given: Given): Promise<void
   const dropped = rows.find(({id}) => id === queryOf(ctx).from)
   const from = dropped ? {...dropped, ...contentOf(dropped)} : null
   const severities = await severitiesOn(parts.db, parts.clock.today())
-  show(ctx, parts, 'form', amendmentForm({...asked, severities, from}, given, wordsFor(ctx)), given.status)
+  const usualDays = await readSetting(parts.db, 'audit.answerAnewDays', parts.clock.today())
+  show(ctx, parts, 'form', amendmentForm({...asked, severities, usualDays, from}, given, wordsFor(ctx)), given.status)
 }
 
 type Act = (work: Work, id: string) => Promise<string>
@@ -141,11 +162,17 @@ async function showEdition(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   show(ctx, parts, 'audit/finding/edition', editionPage(read, given, readerOf(ctx, parts)), given.status)
 }
 
-/** The place of a form below a proposed edition, for those who may do this with its engagement. */
-async function placeBelow(ctx: Ctx, parts: Parts, action: string, {values}: Given) {
-  const {edition, engagement, above} = await editionOf(ctx, parts)
+/** The place of a form below an edition that `fits` it, for those who may do this with its engagement. */
+async function placeBelow(
+  ctx: Ctx,
+  parts: Parts,
+  action: string,
+  {values}: Given,
+  fits: typeof lacksLetter = isProposed,
+) {
+  const {edition, finding, engagement, above} = await editionOf(ctx, parts)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
-  if (values === null && edition.state !== 'proposed') throw conflict('edition.problem.notProposed')
+  if (values === null && !fits(edition, finding)) throw conflict('edition.problem.notProposed')
   const [name, back] = [editionName(edition, wordsFor(ctx)), editionAddress(edition.id)]
   return {name, back, above: [...above, {label: name, href: back}], version: edition.version}
 }
@@ -156,6 +183,24 @@ async function showDrop(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const words = {title: t('edition.drop.title'), lead: t('edition.drop.lead'), verb: t('edition.drop.title')}
   const fields = [{name: 'words', kind: 'textarea', label: 'edition.drop.words', max: 4000}] as const
   show(ctx, parts, 'form', formPage({...place, ...words, action: `${place.back}/drop`}, fields, given, t), given.status)
+}
+
+async function showNumbering(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const place = await placeBelow(ctx, parts, 'work', given, lacksLetter)
+  const t = wordsFor(ctx)
+  const words = {
+    title: t('edition.numbering.title'),
+    lead: t('edition.numbering.lead'),
+    verb: t('edition.numbering.title'),
+  }
+  const fields = [{name: 'letter', kind: 'text', label: 'edition.letter', max: 120}] as const
+  show(
+    ctx,
+    parts,
+    'form',
+    formPage({...place, ...words, action: `${place.back}/letter`}, fields, given, t),
+    given.status,
+  )
 }
 
 async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {

@@ -31,6 +31,8 @@ export const wordingOf = (finding: Wording): Wording =>
 export const changesTo = (finding: Wording, given: Wording): Partial<Wording> =>
   Object.fromEntries(amendable.filter((part) => given[part] !== finding[part]).map((part) => [part, given[part]]))
 
+export const isProposed = ({state}: Pick<FindingEditionTable, 'state'>): boolean => state === 'proposed'
+
 export const isWaiting = ({state}: Pick<FindingEditionTable, 'state'>): boolean =>
   state === 'proposed' || state === 'with-governor'
 
@@ -50,8 +52,9 @@ export function whyNoEdition(
   return state === 'response' || state === 'follow-up' ? null : {key: 'engagement.problem.over'}
 }
 
-/** What the form offers as the agency's time to answer anew. No law sets it. */
-export const usualAnswerDays = 15
+/** Its letter went out with the number left open, as it does when the governor approves, and is still the latest. */
+export const lacksLetter = (edition: FindingEditionTable, finding: Pick<FindingTable, 'edition'>): boolean =>
+  edition.state === 'issued' && edition.letter === null && edition.edition === finding.edition
 
 const version = z.coerce.number().int().catch(0)
 
@@ -71,4 +74,5 @@ export const amendment = z.object({
 export type Amendment = z.output<typeof amendment>
 
 export const editionIssue = z.object({letter: optionalText(120), version})
+export const letterNumber = z.object({letter: requiredText(120)})
 export const editionDrop = z.object({words: requiredText(4000), version})
