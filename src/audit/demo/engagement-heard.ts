@@ -8,6 +8,7 @@ import {responsesOf} from '../finding/follow-up/follow-up.store.ts'
 import {useAsEvidence} from '../paper/evidence.actions.ts'
 import {sentFiles} from '../paper/evidence-sent.store.ts'
 import {standing, type Telling} from './engagement-deeds.ts'
+import {judgedAgain} from './engagement-matrix.ts'
 
 const usualReply = 'ผู้ตรวจสอบพิจารณาคำชี้แจงแล้ว ยังไม่มีหลักฐานที่ทำให้ข้อเท็จจริงเปลี่ยนไป จึงคงข้อตรวจพบและข้อเสนอแนะไว้'
 
@@ -23,7 +24,8 @@ export function replied({story, ids, put}: Telling, at: number, day: number): vo
 }
 
 /** The auditor proposes an edition, and the head of the unit issues it on the next day. */
-export function revised({story, ids, put, letter}: Telling, at: number, day: number): void {
+export function revised(told: Telling, at: number, day: number): void {
+  const {story, ids, put, letter} = told
   const revision = story.findings[at]?.revised
   if (!revision) return
   const {reason, found} = revision
@@ -37,6 +39,7 @@ export function revised({story, ids, put, letter}: Telling, at: number, day: num
   put(day + 1, 'chief-auditor', (work, parts) =>
     issueEdition(work, parts, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
   )
+  if (!found) put(day + 1, 'auditor', (work) => judgedAgain(work, told, reason))
 }
 
 /** What the agency has delivered so far becomes evidence of the paper. */

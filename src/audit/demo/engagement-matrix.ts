@@ -1,9 +1,10 @@
 // The matrix of an example engagement: starting rows of the library, tested by the procedures of its kit.
 import type {Work} from '../../platform/work.ts'
+import {findingsInFile} from '../engagement/engagement-file.store.ts'
 import {startingRows} from '../matrix/library/library.ts'
 import {addRow, recordResult} from '../matrix/matrix.actions.ts'
 import {matrixOf} from '../matrix/matrix.store.ts'
-import {wordsOf} from '../matrix/matrix.ts'
+import {isInDoubt, wordsOf} from '../matrix/matrix.ts'
 import {linkFinding} from '../matrix/matrix-finding.actions.ts'
 import type {TestResult} from '../matrix/tables.ts'
 import type {Telling} from './engagement-deeds.ts'
@@ -63,6 +64,14 @@ export async function matrixPlanned(work: Work, {story, ids}: Telling): Promise<
     const procedures = ids.procedures.slice(at, at + 1)
     ids.risks.push(await addRow(work, ids.engagement, {...words, procedures, version: 0}))
   }
+}
+
+/** What made the auditors withdraw a finding also shows that its control works. */
+export async function judgedAgain(work: Work, {ids}: Telling, resultNote: string): Promise<void> {
+  const findings = await findingsInFile(work.db, ids.engagement)
+  for (const row of await matrixOf(work.db, ids.engagement))
+    if (isInDoubt(row, findings))
+      await recordResult(work, ids.engagement, row.id, {result: 'effective', resultNote, version: row.version})
 }
 
 /** During fieldwork, only the first control has been tested. */
