@@ -2,8 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '../../src/compliance/index.ts'
 import type {Role} from '../../src/platform/access/actor.ts'
 import {auditOffice, type Staff} from '../support/audit-office.ts'
-import {read} from '../support/audit-plans.ts'
+import {read, send} from '../support/audit-plans.ts'
 import {engagementIn, findingIn, type Place} from '../support/judged-work.ts'
+import {letter} from '../support/others.ts'
 
 type Item = {outcome: string; sentence: string | null; rule: {id: string}; record: {id: string; label: string}}
 
@@ -59,6 +60,20 @@ test('the audit unit and the governor are told what the rules say of engagements
     t.is(of('finding-followed-up')[0]?.outcome, 'due')
     t.is(of('agreed-action-on-time')[0]?.outcome, 'due')
   }
+})
+
+test("another body's finding is followed up, but not held to the unit's own form and time to answer", async (t) => {
+  const {parts, id, auditor, chief} = await auditOffice(t)
+  await send(t, auditor, '/audit/findings/others', letter(id('สำนักงานคลังจังหวัดมุกดาหาร')))
+  await checkAll(parts, {full: true})
+  const ofFinding = (await itemsOf(chief)).filter(({record}) => record.label.includes('ตรวจรับงาน'))
+  const of = (rule: string) => ofFinding.find((item) => item.rule.id.endsWith(`/${rule}`))
+  for (const rule of ['finding-five-parts', 'finding-responded']) {
+    t.is(of(rule)?.outcome, 'not-applicable')
+    t.regex(of(rule)?.sentence ?? '', /เป็นข้อตรวจพบของหน่วยงานอื่น/)
+  }
+  t.is(of('finding-followed-up')?.outcome, 'breached')
+  t.is(ofFinding[0]?.record.label, 'ข้อตรวจพบของหน่วยงานอื่น ตรวจรับงานไม่ครบตามสัญญา')
 })
 
 test('an agency is told nothing of the rules of its auditors, neither of its findings nor of the engagement', async (t) => {

@@ -14,7 +14,7 @@ const findings = (db: Reader) =>
   db
     .selectFrom('finding')
     .select(['id', 'unitId', 'number', 'title', 'issuedOn', 'dueOn', 'respondedOn', 'lastFollowedUpOn', 'closedOn'])
-    .select(['closureVerified', 'reissuedOn'])
+    .select(['closureVerified', 'reissuedOn', 'engagementId'])
     .select(parts.map((part) => isWritten(part).as(part)))
     .orderBy('id')
 

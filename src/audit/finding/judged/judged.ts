@@ -7,6 +7,7 @@ const auditFinding: Subject = {
   name: 'audit-finding',
   label: {th: 'ข้อตรวจพบ', en: 'audit finding'},
   facts: {
+    foundBy: {type: 'text', values: ['unit', 'other-body'], absent: 'unit', label: {th: 'ผู้ตรวจพบ', en: 'who found it'}},
     hasCriteria: {type: 'flag', label: {th: 'การระบุเกณฑ์', en: 'criteria are stated'}},
     hasCondition: {type: 'flag', label: {th: 'การระบุสภาพที่พบ', en: 'the condition is stated'}},
     hasCause: {type: 'flag', label: {th: 'การระบุสาเหตุ', en: 'the cause is stated'}},
@@ -42,8 +43,9 @@ export const judgedFinding: JudgedSubject = {
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,
-      label: `ข้อตรวจพบที่ ${row.number} ${row.title}`,
+      label: `${row.engagementId === null ? 'ข้อตรวจพบของหน่วยงานอื่น' : `ข้อตรวจพบที่ ${row.number}`} ${row.title}`,
       facts: {
+        foundBy: row.engagementId === null ? 'other-body' : 'unit',
         ...partsOf(row),
         issuedOn: issuedOn(row, on),
         respondedOn: row.respondedOn,
