@@ -56,8 +56,5 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
   await step('ยุติเรื่อง', {onDay: '15/1/2570', words: 'ชดใช้ครบแล้ว'})
 
   await page.goto(`${auditor.client.url}/audit/findings`)
-  t.regex(
-    await page.locator('tbody tr').innerText(),
-    /ตอบแล้วเมื่อ 8 ม.ค. 2570.*ยุติเรื่องแล้ว · ชดใช้แล้ว 80,000 บาท คงค้าง 0 บาท/s,
-  )
+  t.regex(await page.locator('tbody tr').innerText(), /ได้คืนแล้ว 80,000 บาท.*ตอบแล้วเมื่อ 8 ม.ค. 2570.*ยุติเรื่องแล้ว/s)
 })

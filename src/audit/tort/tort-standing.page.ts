@@ -32,6 +32,10 @@ export function tortBadge(tort: Pick<Tort, 'next' | 'due' | 'caseId'>, today: Da
   return tort.caseId ? {tone: 'info', label: t('tort.state.open')} : {tone: 'neutral', label: t('tort.state.waiting')}
 }
 
+/** A case goes on when its finding is withdrawn or loses its damage, because only the agency can end it. */
+export const groundlessWords = (finding: Pick<Tort, 'state' | 'damage'>, t: Translate): string | null =>
+  hasDamage(finding) ? null : t(`tort.groundless.${finding.state === 'withdrawn' ? 'withdrawn' : 'amended'}`)
+
 export function moneyFacts({amount, basis, recovered, outstanding}: Standing, t: Translate) {
   const baht = (satang: number) => t('audit.baht', {amount: formatBaht(satang)})
   return [
@@ -72,7 +76,7 @@ export function tortsPage(
     .map((tort) => ({
       href: tortAddress(tort.id),
       name: tort.title,
-      under: agencies.get(tort.agencyId)?.name ?? null,
+      under: [agencies.get(tort.agencyId)?.name, groundlessWords(tort, t)].filter(Boolean).join(' · '),
       next: tort.next,
       day: tort.closedOn ?? tort.due?.on ?? null,
       amount: tort.amount,
@@ -118,6 +122,7 @@ export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id
   const model = {
     href: tortAddress(id),
     badge: tortBadge(tort ?? {next: 'report', due: null, caseId: null}, today, t),
+    groundless: groundlessWords(finding, t),
     facts: tort ? [...next, ...moneyFacts(tort, t)] : [],
   }
   return [{view: 'audit/tort/_panel', model}]

@@ -2,6 +2,7 @@ import {can} from '../../platform/access/ability.ts'
 import type {ShownFile} from '../../platform/files/index.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import {formatBaht} from '../../platform/thai/money.ts'
 import type {TimelineEvent} from '../../platform/trail/timeline.ts'
 import type {FindingRow} from '../finding/finding.store.ts'
 import {findingAddress} from '../finding/finding.ts'
@@ -20,7 +21,7 @@ import {
   tortAddress,
   tortsAddress,
 } from './tort.ts'
-import {daysWords, fact, moneyFacts, tortBadge} from './tort-standing.page.ts'
+import {daysWords, fact, groundlessWords, moneyFacts, tortBadge} from './tort-standing.page.ts'
 
 /** `steps` includes those that were withdrawn. `of` is what abilities are asked about, also before the first step. */
 export type TortRead = {
@@ -55,11 +56,19 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const possible = may('keep') ? possibleSteps(finding, taken) : []
   const way = (kind: StepKind, label: string) => ({label: t(label), href: `${address}/steps/new/${kind}`})
   const confided = may('confide')
+  const groundless = groundlessWords(finding, t)
+  const returned = finding.returned ? t('audit.baht', {amount: formatBaht(finding.returned)}) : null
   return {
     title: finding.title,
     crumbs: [tortCrumb(t), {label: finding.title, href: null}],
     lead: t('tort.lead', {agency: finding.agencyName}),
     badge: tortBadge({...standing, caseId: row?.id ?? null}, today, t),
+    groundless: groundless && {
+      tone: 'attention',
+      title: groundless,
+      text: standing.next && t('tort.groundless.todo'),
+      items: null,
+    },
     path: pathOf(taken, standing.next, reader),
     next: nextOf(standing, limits, reader),
     ways: possible.filter((kind) => expected.includes(kind)).map((kind) => way(kind, `tort.record.${kind}`)),
@@ -92,7 +101,10 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
     amount: standing.amount,
     recovered: standing.recovered,
     outstanding: standing.outstanding,
-    money: moneyFacts(standing, t),
+    money: [
+      ...moneyFacts(standing, t),
+      ...(returned ? [fact(t('tort.returned'), returned, t('tort.returnedNote'))] : []),
+    ],
     facts: [
       {...fact(t('finding.one'), finding.title), href: findingAddress(finding.id)},
       fact(t('audit.agency'), finding.agencyName),

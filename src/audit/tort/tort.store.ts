@@ -8,6 +8,7 @@ import type {RecordKind} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {withEvents} from '../../platform/with-events.ts'
 import {openStates} from '../finding/follow-up/follow-up.ts'
+import type {FindingTable} from '../finding/tables.ts'
 import type {TortCaseTable, TortStepTable} from './tables.ts'
 import {type Limits, limitNames, type Standing, standingOf, tortsAddress} from './tort.ts'
 
@@ -84,6 +85,11 @@ export const caseOf = (db: Reader, ability: Ability, findingId: string): Promise
 export const stepsOf = (db: Reader, caseId: string): Promise<TortStepTable[]> =>
   db.selectFrom('tortStep').selectAll().where('caseId', '=', caseId).orderBy('id').execute()
 
+/** What was paid in the case of the `finding` of a query; null if nothing. */
+export const paidInTort = sql<number | null>`(select sum(tort_step.amount) from tort_case
+  join tort_step on tort_step.case_id = tort_case.id
+  where tort_case.finding_id = finding.id and tort_step.kind = 'payment' and tort_step.withdrawn_reason is null)`
+
 export async function limitsOn(db: Reader, day: Day): Promise<Limits> {
   const keyOf = (name: keyof Limits) => `audit.tort.${name}` as const
   const setting = await readSettings(db, limitNames.map(keyOf), day)
@@ -96,6 +102,7 @@ const findingColumns = [
   'finding.title',
   'finding.agencyId',
   'finding.engagementId',
+  'finding.state',
   'finding.damage',
   'finding.issuedOn',
   'finding.receivedOn',
@@ -129,16 +136,17 @@ export async function countOpenTorts(db: Reader, ability: Ability): Promise<numb
 }
 
 /** `id` is the finding's. `caseId` is null until a step was recorded. */
-export type Tort = Standing & {
-  id: string
-  unitId: string
-  title: string
-  agencyId: string
-  engagementId: string | null
-  caseId: string | null
-  auditorId: string | null
-  closedOn: string | null
-}
+export type Tort = Standing &
+  Pick<FindingTable, 'state' | 'damage'> & {
+    id: string
+    unitId: string
+    title: string
+    agencyId: string
+    engagementId: string | null
+    caseId: string | null
+    auditorId: string | null
+    closedOn: string | null
+  }
 
 /** Where the cases stand, with nothing that is confidential. All its queries are asked at once. */
 export async function tortsOf(db: Reader, ability: Ability, which: Which, today: Day): Promise<Tort[]> {

@@ -11,7 +11,6 @@ import type {BoardRow} from './board.store.ts'
 
 export type Owed = (findingId: string) => {reply: SourceReplyTable | undefined; tort: Tort | undefined}
 
-/** Asks only about rows that can have any. */
 export async function owedFor(db: Reader, ability: Ability, rows: readonly BoardRow[], today: Day): Promise<Owed> {
   const ids = (holds: (row: BoardRow) => boolean) => rows.filter(holds).map(({id}) => id)
   const replies = await repliesTo(
@@ -21,7 +20,8 @@ export async function owedFor(db: Reader, ability: Ability, rows: readonly Board
   const torts = await tortsOf(
     db,
     ability,
-    ids(({damage}) => (damage ?? 0) > 0),
+    // a case outlasts an amendment that takes the damage away
+    ids(() => true),
     today,
   )
   const byFinding = Map.groupBy(replies, ({findingId}) => findingId)
@@ -29,20 +29,27 @@ export async function owedFor(db: Reader, ability: Ability, rows: readonly Board
   return (id) => ({reply: lastReply(byFinding.get(id) ?? []), tort: tortOf.get(id)})
 }
 
-export const moneyLine = (row: BoardRow, t: Translate): string | null =>
-  (['damage', 'toReturn', 'returned'] as const)
-    .flatMap((part) => {
-      const amount = row[part]
-      return amount ? [t(`others.board.${part}`, {amount})] : []
-    })
-    .join(' · ') || null
+/** What came back is one sum: what the agency returned, and what was paid in the tort case. */
+export function moneyLine({damage, toReturn, returned}: BoardRow, tort: Tort | undefined, t: Translate): string | null {
+  const recovered = tort?.recovered ?? 0
+  const sums = {damage, toReturn, [recovered > 0 ? 'recovered' : 'returned']: (returned ?? 0) + recovered}
+  const said = Object.entries(sums).flatMap(([part, amount]) =>
+    amount ? [t(`others.board.${part}`, {amount, recovered})] : [],
+  )
+  return said.join(' · ') || null
+}
 
-export function tortLine({next, due, recovered, outstanding}: Tort, today: Day, t: Translate) {
+/** Until somebody has judged a case, its amount is only the damage, which may have been made good in another way. */
+export const judgedOutstanding = ({basis, outstanding}: Tort): number | null =>
+  basis === null || basis === 'reported' ? null : outstanding
+
+export function tortLine(tort: Tort, today: Day, t: Translate) {
+  const {next, due, amount, outstanding} = tort
   const what = t(next === null ? 'tort.state.closed' : `tort.next.${next}`)
   const late = due !== null && due.on < today
   return {
     words: due ? t(`tort.board.${late ? 'late' : 'due'}`, {what, day: due.on}) : t('tort.board.plain', {what}),
-    money: recovered > 0 ? t('tort.board.money', {recovered, outstanding}) : null,
+    money: judgedOutstanding(tort) ? t('tort.board.money', {amount, outstanding}) : null,
     late,
   }
 }

@@ -136,7 +136,7 @@ function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: s
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
     letter: row.sourceLetter,
     reply: replyStanding(row, reply, today, t),
-    money: moneyLine(row, t),
+    money: moneyLine(row, tort, t),
     tort: tort ? tortLine(tort, today, t) : null,
     agency: agencies.get(row.agencyId)?.name ?? '',
     severity: severityBadge(row, severities),

@@ -5,7 +5,7 @@ import {forbidden} from '../../../platform/refusal.ts'
 import type {WrittenCell} from '../../../platform/sheets/write-workbook.ts'
 import {type Agency, agenciesById} from '../../agencies.ts'
 import {severitiesOn} from '../severity.ts'
-import {type Owed, owedFor} from './board.owed.ts'
+import {judgedOutstanding, type Owed, owedFor} from './board.owed.ts'
 import {standingBadge} from './board.page.ts'
 import {type BoardRow, boardToExport, type ExportedFinding, unitsInspected} from './board.store.ts'
 import {boardFields, readBoardFilter} from './board.ts'
@@ -118,6 +118,6 @@ function cellsOf(
     tort ? t(tort.next === null ? 'tort.state.closed' : `tort.next.${tort.next}`) : null,
     day(tort?.due?.on ?? null),
     money(tort?.recovered ?? null),
-    money(tort?.outstanding ?? null),
+    money(tort ? judgedOutstanding(tort) : null),
   ]
 }

@@ -24,7 +24,9 @@ export function followUpReport(all: readonly ReportedFinding[], of: Of): PaperDo
   const rows = all.slice(0, mostReported)
   const open = rows.filter(isFollowedUp)
   const late = open.filter(({dueOn}) => dueOn !== null && dueOn < of.day)
-  const sum = (column: 'toReturn' | 'returned') => rows.reduce((total, row) => total + (row[column] ?? 0), 0)
+  const sum = (column: 'toReturn' | 'returned' | 'recovered') =>
+    rows.reduce((total, row) => total + Number(row[column]), 0)
+  const money = (label: string, satang: number) => ({label, value: `${formatBaht(satang)} บาท`})
   const count = (label: string, number: number) => ({label, value: `${number} ข้อ`})
   return {
     opening: `${of.unitName}ได้ติดตามผลการดำเนินการตามข้อตรวจพบและข้อเสนอแนะ ${aboutOf(of)} ข้อมูล ณ วันที่ ${long(of.day)} มีสาระสำคัญดังนี้`,
@@ -41,12 +43,9 @@ export function followUpReport(all: readonly ReportedFinding[], of: Of): PaperDo
           count('อยู่ระหว่างติดตาม', open.length),
           count('ในจำนวนนี้เกินกำหนด', late.length),
           count('หน่วยรับตรวจยังไม่ได้ชี้แจง', open.filter(({state}) => state === 'issued').length),
-          ...(sum('toReturn') > 0
-            ? [
-                {label: 'เงินที่ต้องเรียกคืน', value: `${formatBaht(sum('toReturn'))} บาท`},
-                {label: 'เรียกคืนได้แล้ว', value: `${formatBaht(sum('returned'))} บาท`},
-              ]
-            : []),
+          ...(sum('toReturn') > 0 ? [money('เงินที่ต้องเรียกคืน', sum('toReturn'))] : []),
+          ...(sum('toReturn') + sum('recovered') > 0 ? [money('เรียกคืนได้แล้ว', sum('returned') + sum('recovered'))] : []),
+          ...(sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
         ],
       },
       ...tablesOf(rows, of.day),

@@ -2,6 +2,7 @@ import {sql} from 'kysely'
 import type {Reader} from '../../../platform/db/database.ts'
 import type {Day} from '../../../platform/thai/day.ts'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {paidInTort} from '../../tort/tort.store.ts'
 import {openStates} from '../follow-up/follow-up.ts'
 
 /** The most findings a report lists. It says so if there are more. */
@@ -30,6 +31,7 @@ export async function findingsReported(db: Reader, of: {engagementId: string} | 
         .limit(sql.lit(1))
         .as('lastWords'),
     )
+    .select(paidInTort.as('recovered'))
     .where('finding.issuedOn', 'is not', null)
     .where('finding.state', '<>', 'withdrawn')
   if ('engagementId' in of) query = query.where('finding.engagementId', '=', of.engagementId)
