@@ -34,7 +34,11 @@ export const findingBlocks = (row: FindingRow): PaperBlock[] => [
 ]
 
 /** The sheet of one finding, for the file. */
-export const findingSheet = (row: FindingRow, papers: readonly PaperReference[]): PaperDocument => ({
+export const findingSheet = (
+  row: FindingRow,
+  papers: readonly PaperReference[],
+  heard: PaperBlock[],
+): PaperDocument => ({
   opening: row.engagementTitle
     ? `การตรวจสอบ: ${row.engagementTitle}`
     : `ข้อตรวจพบของ${words(`followUp.source.${row.source}`)} ตามหนังสือที่ ${row.sourceLetter}`,
@@ -57,6 +61,7 @@ export const findingSheet = (row: FindingRow, papers: readonly PaperReference[])
       ...(row[part] ?? '-').split(/\n+/).map((line) => text(line)),
     ]),
     ...(moneyBlocks(row).length > 0 ? [heading('จำนวนเงินที่เกี่ยวข้อง'), ...moneyBlocks(row)] : []),
+    ...heard,
   ],
   closing: '',
 })

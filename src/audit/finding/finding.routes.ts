@@ -10,6 +10,7 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {readerOf} from '../reader.ts'
+import {heardBlocks} from './answer/heard.paper.ts'
 import {editionsOf} from './edition/edition.store.ts'
 import {findingName, findingPage} from './finding.page.ts'
 import {findingSheet} from './finding.paper.ts'
@@ -58,6 +59,6 @@ async function showSheet(ctx: Ctx, parts: Parts): Promise<void> {
   const row = await findingOf(ctx, parts)
   const papers = row.engagementId === null ? [] : await papersOfFinding(parts.db, row.engagementId, row.id)
   const title = findingName(row, wordsFor(ctx))
-  const document = shownDocument(findingSheet(row, papers))
+  const document = shownDocument(findingSheet(row, papers, await heardBlocks(parts.db, row, parts.clock.today())))
   await showDocument(ctx, parts, 'audit/finding/sheet', {title, crumbs: [], document, back: findingAddress(row.id)})
 }

@@ -55,7 +55,7 @@ const disclosed = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEditi
 /** Under a finding in a report: when and why it was amended. */
 export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: string): PaperBlock[] =>
   issued
-    .filter((each) => each.findingId === findingId)
+    .filter((each) => each.findingId === findingId && each.kind === 'amendment')
     .flatMap((each) => {
       const parts = changesInWords(each, 'th').map(({label}) => label)
       const what = `แก้ไขเพิ่มเติมเป็นฉบับที่ ${each.edition} เมื่อวันที่ ${longDay(each.endedOn)} (${parts.join(', ')})`

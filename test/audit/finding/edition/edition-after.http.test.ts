@@ -1,5 +1,5 @@
 import test from 'ava'
-import {hearing, wordsOf} from '../../../support/answers.ts'
+import {disagreement, hearing, wordsOf} from '../../../support/answers.ts'
 import {approval, ordered, read, send} from '../../../support/audit-plans.ts'
 
 test('a withdrawal after the governor’s order stands beside that order, and its letter gets its number', async (t) => {
@@ -41,4 +41,18 @@ test('the days to answer an amendment are the office’s own, and the form says 
   const administrator = await office.staff('administrator', 'ผู้ดูแลระบบ')
   await send(t, administrator, '/settings/audit.answerAnewDays', {value: '7', reason: 'ตามบันทึก'})
   t.is((await offered()).value, '7')
+})
+
+test('the sheet of a finding prints the answer, the reply and why it was amended or withdrawn', async (t) => {
+  const office = await hearing(t)
+  const id = await office.issued()
+  const sheet = () => wordsOf(office.governor, `/audit/findings/${id}/print`)
+  await office.issues(await office.amends(id))
+  t.regex(await sheet(), /พบใบสำคัญเพิ่ม 3 รายการ.*ยังไม่ได้ชี้แจง/)
+  await office.answers(id, disagreement)
+  await office.replies(id)
+  await office.issues(await office.withdraws(id))
+  t.regex(await sheet(), /ไม่เห็นด้วย.*เก็บไว้ที่อำเภอ.*ตรวจที่อำเภอแล้ว.*ถอนเมื่อวันที่.*ได้รับยกเว้นแล้ว/)
+  t.notRegex(await sheet(), /ไม่ได้ชี้แจง/)
+  t.is((await read(office.contact, `/audits/findings/${id}`)).badge.label, 'ถอนแล้ว')
 })
