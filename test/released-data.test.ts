@@ -2,14 +2,16 @@ import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {brotliDecompressSync} from 'node:zlib'
-import test from 'ava'
+import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {demoPeople} from '../src/demo/people.ts'
 import {openDatabase} from '../src/platform/db/dialect.ts'
 import {confirmTables, tablesOf} from '../src/platform/db/dialect-tables.ts'
 import {migrate} from '../src/platform/db/migrator.ts'
 import {runJobs} from '../src/platform/jobs/index.ts'
+import {wordsOf} from './support/answers.ts'
 import {partsOn, serve} from './support/app.ts'
+import {ordered, read, send} from './support/audit-plans.ts'
 import {onceOf} from './support/database.ts'
 import {signedIn} from './support/people.ts'
 
@@ -20,13 +22,18 @@ const keys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), file: Buff
 /** Lists of work to do, which get shorter as it is done. */
 const worked = new Set(['job', 'check_pending', 'session'])
 
-onceOf(test)('what the first released version stored opens whole', async (t) => {
+function releasedDatabase(t: ExecutionContext) {
   t.timeout(60_000)
   const folder = mkdtempSync(join(tmpdir(), 'mukda-released-'))
   t.teardown(() => rmSync(folder, {recursive: true, force: true}))
   writeFileSync(join(folder, 'mukda.db'), brotliDecompressSync(readFileSync(released)))
   const db = openDatabase(`sqlite:${join(folder, 'mukda.db')}`)
   t.teardown(() => db.destroy())
+  return db
+}
+
+onceOf(test)('what the first released version stored opens whole', async (t) => {
+  const db = releasedDatabase(t)
   const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
   const counted = async () => {
     const counts: Record<string, number> = {}
@@ -63,4 +70,27 @@ onceOf(test)('what the first released version stored opens whole', async (t) => 
     const links = new Set([...first.text.matchAll(/href="(\/[a-z][^"#?]*)"/g)].map(([, path]) => path ?? ''))
     for (const path of links) t.true((await client.get(path)).status < 400, `${account} ${path}`)
   }
+})
+
+onceOf(test)('its report on the way is still signed, and its engagement that awaits answers is reported', async (t) => {
+  const db = releasedDatabase(t)
+  await migrate(db)
+  const parts = partsOn(db, {keys})
+  const nobody = await serve(t, parts)
+  const as = async (account: string) => ({client: await signedIn(parts, nobody, account)}) as Parameters<typeof send>[1]
+  const [chief, governor] = [await as('chief-auditor'), await as('governor')]
+  const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
+  const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
+  t.regex(await wordsOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
+  await send(t, governor, `${paper}/signature`, ordered)
+
+  const {id} = await db.selectFrom('engagement').select('id').where('state', '=', 'response').executeTakeFirstOrThrow()
+  const over = {responseDueOn: '2027-01-14', conclusion: 'พอใช้'}
+  await db.updateTable('engagement').set(over).where('id', '=', id).execute()
+  await db.updateTable('engagementObjective').set({conclusion: 'พอใช้'}).where('engagementId', '=', id).execute()
+  const report = `/audit/engagements/${id}/report`
+  await send(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  t.deepEqual((await read(chief, report)).blocks, [])
+  const sent = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  t.regex(await wordsOf(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
 })
