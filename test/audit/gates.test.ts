@@ -43,6 +43,7 @@ const file = fc
       small,
       procedures: [],
       signOffs: [],
+      matrix: [],
       impairments: [{bars}],
       ...more,
     } as unknown as EngagementFile
@@ -111,6 +112,7 @@ test('whatever holds an engagement up leads to a place that there is', (t) => {
       small,
       procedures: [],
       signOffs: [],
+      matrix: [],
       impairments: [{bars: true}],
       findings: [{state: 'draft'}, {state: 'issued'}, {state: 'closed', closureVerified: 0}],
       papers: [
