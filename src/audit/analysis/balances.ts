@@ -7,7 +7,7 @@ import {byNumber} from './numbers.ts'
 const sides: Record<string, number> = {1: 1, 2: -1, 3: -1, 4: -1, 5: 1}
 
 /** Accounts that lessen an asset. */
-const contra = /ค่าเผื่อ|(ค่าเสื่อม|ค่าตัดจำหน่าย|ด้อยค่า).*สะสม|^(คสส|คส\.?สะสม)/
+const contra = /ค่าเผื่อ|(ค่าเสื่อม|ค่าตัดจำหน่าย|ด้อยค่า).*สะสม|คสส|คตส|คส\.?สะสม/
 
 /** The side of an account's balance by the first digit of its code; NaN if that names no class. */
 export function sideOf(account: string, name: string): number {

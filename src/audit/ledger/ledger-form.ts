@@ -2,8 +2,8 @@
 import type {Column, TableForm} from '../../platform/table/form.ts'
 import {type LedgerField, type LedgerKind, mostLedgerRows} from './ledger.ts'
 
-/** A balance may stand in two columns, one for each side. */
-export type FormField = LedgerField | `${'opening' | 'closing'}${'Debit' | 'Credit'}`
+/** A balance may stand in two columns, one for each side, and a number beside that of its `book`. */
+export type FormField = LedgerField | 'book' | `${'opening' | 'closing'}${'Debit' | 'Credit'}`
 
 type Names = [heading: string, ...also: (string | RegExp)[]]
 
@@ -94,7 +94,8 @@ const columns: Record<LedgerKind, readonly Column<FormField>[]> = {
     {...amount('จำนวนเงิน'), needed: false},
   ],
   fuel: [
-    number('เลขที่เอกสาร', /^(?:เลขที่)?(?:ใบสั่งจ่าย|ใบสั่งซื้อ|ใบเบิก|บิล|ใบเสร็จ)/, 'เล่มที่/เลขที่'),
+    number('เลขที่เอกสาร', /^(?:เลขที่)?(?:ใบสั่งจ่าย|ใบสั่งซื้อ|ใบเบิก|บิล|ใบเสร็จ)(?!.*เล่มที่$)/, 'เล่มที่/เลขที่'),
+    column('book', 'code', ['เล่มที่']),
     day('วันที่', /^วันที่(?:เติม|สั่งจ่าย)/),
     party('ทะเบียนรถ', /^(?:หมาย)?(?:เลข)?ทะเบียน(?:รถ(?:ยนต์)?)?$/, 'รถ', 'Vehicle'),
     description('ชนิดน้ำมัน', 'สถานีบริการ'),
@@ -129,5 +130,6 @@ const columns: Record<LedgerKind, readonly Column<FormField>[]> = {
 export const ledgerForm = (kind: LedgerKind): TableForm<FormField> => ({
   name: `ledger:${kind}`,
   mostRows: mostLedgerRows,
+  entries: true,
   columns: columns[kind],
 })

@@ -25,8 +25,15 @@ export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsA
   const pieces: Uint8Array[] = []
   const signs = {credit: new Set<number>(), amount: new Set<number>()}
   let rows: RowRead[] = []
+  let above: RowRead | undefined
+  let carried = 0
   const reading = readLargeTable(sheets, form, {answers, today}, (read) => {
     const row = rowOf(read)
+    if (kind === 'vouchers' && above && goesOn(row)) {
+      Object.assign(row, {number: above.number, day: above.day})
+      carried += 1
+    }
+    above = row
     if (row.credit) signs.credit.add(Math.sign(row.credit))
     if (row.amount) signs.amount.add(Math.sign(row.amount))
     if (rows.push(row) < packedAtOnce) return
@@ -36,17 +43,22 @@ export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsA
   if (rows.length > 0) pieces.push(pack(rows))
   const given = new Set(reading.questions.flatMap(({samples, answer}) => (samples && answer ? wholeOf(answer) : [])))
   const mayTurn = kind === 'trialBalance' ? (['credit'] as const) : (['credit', 'amount'] as const)
+  const remarks = carried > 0 ? [{problem: {key: 'ledger.remark.carried', values: {rows: carried}}}] : []
   return {
-    reading,
+    reading: {...reading, remarks: [...reading.remarks, ...remarks]},
     fields: ledgerFields.filter((field) => given.has(field)),
     turned: mayTurn.filter((field) => signs[field].has(-1) && !signs[field].has(1)),
     pieces,
   }
 }
 
+/** A voucher has its number and its day in its first line only. */
+const goesOn = ({number, day, unread}: RowRead): boolean =>
+  number === null && day === null && !/"(?:number|day)":/.test(unread ?? '')
+
 /** The field of a row to which a column contributes. */
 const wholeOf = (field: string): string =>
-  field.startsWith('closing') ? 'amount' : field.startsWith('opening') ? 'opening' : field
+  field === 'book' ? 'number' : field.startsWith('closing') ? 'amount' : field.startsWith('opening') ? 'opening' : field
 
 const longest = 255
 const cut = (text: string): string => (text.length > longest ? `${text.slice(0, longest - 1).toWellFormed()}…` : text)
@@ -75,9 +87,10 @@ function rowMaker(fieldOf: ReadonlyMap<string, FormField>): (row: TableRow<FormF
       return unread && field in unread ? null : net
     }
     const party = text('party')
+    const number = code('number')
     return {
       place,
-      number: code('number'),
+      number: number && values.book ? cut(`${values.book}/${number}`) : number,
       day: text('day'),
       dueOn: text('dueOn'),
       party,

@@ -88,6 +88,8 @@ export type TableForm<F extends string = string> = {
   mostRows?: number
   /** The rows are people, so that a row with a post and nobody in it is a vacancy, not a mistake. */
   people?: boolean
+  /** The rows are entries of a book, so that each with money counts, unless it sums up others. */
+  entries?: boolean
 }
 
 export const wordsOf = ({kind}: Pick<Column, 'kind'>): Words | null => (typeof kind === 'string' ? null : kind)

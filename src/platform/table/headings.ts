@@ -66,10 +66,12 @@ export function headingReader({name, columns}: TableForm, answers: Answers) {
     if (answered) return [{column: answered, rank: answeredRank}]
     // `หน่วยงาน (ที่ไปช่วยราชการ)` yields to any heading that means the same without more words
     const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join('')) ? asideRank : 0
+    // and so does the `วันที่` beneath `การส่งใช้`
+    const asideOf = (key: string) => (key === 'วันที่' && texts.length > 1 ? asideRank : aside)
     return [...new Set(keysOf(texts))].filter(Boolean).flatMap((key, worse) =>
       [...(byKey.get(key) ?? []), ...patterns.filter((each) => (each.name as RegExp).test(key))]
         .filter(({column}) => column.kind !== 'money' || !notBaht.test(texts.join()))
-        .map(({column, rank}) => ({column, rank: rank + worse + (worse > 0 ? aside : 0)}))
+        .map(({column, rank}) => ({column, rank: rank + worse + (worse > 0 ? asideOf(key) : 0)}))
         .sort((one, other) => one.rank - other.rank),
     )
   }

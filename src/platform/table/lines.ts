@@ -18,6 +18,8 @@ export type Layout = {
   /** Columns that describe a record, and in which no line between would begin. */
   details: readonly number[]
   people: boolean
+  /** Where the rows are entries of a book: its columns of money. */
+  money: readonly number[]
   /** For a form of one column: how many cells its rows usually have. */
   listWidth: number | null
   /** Only the title or lines between tell a needed value, so that none of these lines may be missed. */
@@ -84,11 +86,29 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
       : (layout.people || keys.length === 0 ? /^รวม/ : subtotal).test(first) && words.length === 1 && !isWhole
   )
     return 'total'
+  const inBook = kindInBook(row, words, layout)
+  if (inBook) return inBook
   if (layout.people && (keys.length > 0 ? keys : texts).some((text) => vacant.test(text))) return 'vacant'
   const isOffice = layout.people && layout.needsLines && layout.namesOffice(row)
   if (isWhole && texts.length > 2 && keys.length > 0 && !isOffice) return 'record'
   if (keys.length === 0 && !layout.people && filled > layout.needed.length / 2) return 'record'
   return kindOfSparse(row, {texts, words, hasKey: keys.length > 0, isWhole}, layout, noted)
+}
+
+const sumInBook = /^(?:ยอด)?(?:รวม|คงเหลือ|ยก(?:ไป|มา))|บาท(?:ถ้วน|.*สตางค์)\)?$/
+
+/** A row with money is a sum if nothing but such words names it, and else an entry, however little it says. */
+function kindInBook(
+  {cells}: Row,
+  [first = '']: readonly string[],
+  {money, read, keys, needed}: Layout,
+): LineKind | null {
+  const has = (at: number) => !isNothing(cleanCell(cells[at]))
+  if (!money.some(has)) return null
+  const others = read.filter((at) => !money.includes(at) && has(at))
+  const isNamed = (at: number) => (keys.includes(at) || needed.includes(at)) && cleanCell(cells[at]) !== first
+  if (sumInBook.test(first) && !others.some(isNamed)) return 'total'
+  return others.length > 0 && !note.test(first) ? 'record' : null
 }
 
 /** Whether a row may only go on with texts of the record right above it, which were too long for their cells. */

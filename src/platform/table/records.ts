@@ -85,7 +85,7 @@ function continues(record: TableRecord, row: Row, asking: Asking): boolean {
 const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
   cells.some(isDitto) ? cells.map((cell, at) => (isDitto(cell) ? (above[at] ?? cell) : cell)) : cells
 
-function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people}: TableForm): Layout {
+function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people, entries}: TableForm): Layout {
   const placesOf = (wanted: (column: Column) => unknown) =>
     matched.flatMap(({column, places}) => (column && wanted(column) ? places : []))
   const across = new Set(sheet.merges?.filter(({left, right}) => right - left > 1).map(({top}) => top))
@@ -97,6 +97,7 @@ function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people}
     numbers: placesOf(({kind, key}) => key && (kind === 'nationalId' || kind === 'code')),
     details: placesOf(({key, between}) => !key && !between).filter((at) => at > (matched[1]?.at ?? 0)),
     people: people ?? false,
+    money: entries ? placesOf(({kind}) => kind === 'money') : [],
     listWidth: columns.length === 1 ? usualWidth(rows.slice(0, 200)) : null,
     needsLines: columns.some((each) => each.between && each.needed && !matched.some(({column}) => column === each)),
     namesOffice: ({cells}) =>

@@ -1,21 +1,33 @@
 import test from 'ava'
 import fc from 'fast-check'
+import {sideOf} from '../../../src/audit/analysis/balances.ts'
 import type {LedgerKind} from '../../../src/audit/ledger/ledger.ts'
 import {type RowRead, readRows} from '../../../src/audit/ledger/read-rows.ts'
 import {tally} from '../../../src/audit/ledger/tally.ts'
-import type {Cell} from '../../../src/platform/sheets/cell.ts'
+import type {Cell, Merge} from '../../../src/platform/sheets/cell.ts'
 import {unpack} from '../../../src/platform/sheets/packed-rows.ts'
 import {openQuestions} from '../../../src/platform/table/reading.ts'
 import {thaiDigits} from '../../../src/platform/thai/digits.ts'
 import {formatBaht, readBookAmount} from '../../../src/platform/thai/money.ts'
 
-function read(kind: LedgerKind, ...lines: Cell[][]) {
-  const sheet = {name: 'ก', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
+const read = (kind: LedgerKind, ...lines: Cell[][]) => readMerged(kind, [], lines)
+
+/** Two rows of headings: the one at `left` stands over two columns, and all others over both rows. */
+function readGrouped(kind: LedgerKind, left: number, ...lines: Cell[][]) {
+  const merges = [...(lines[0] ?? []).keys()]
+    .filter((at) => at !== left + 1)
+    .map((at) => ({top: 1, left: at, ...(at === left ? {bottom: 1, right: at + 1} : {bottom: 2, right: at})}))
+  return readMerged(kind, merges, lines)
+}
+
+function readMerged(kind: LedgerKind, merges: Merge[], lines: Cell[][]) {
+  const sheet = {name: 'ก', from1904: false, merges, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
   const all = readRows([sheet], {kind, answers: {}, today: '2027-01-15'})
   const tallied = tally('', all)
   const rows = all.pieces.flatMap((piece) => unpack<RowRead>(piece)).map(tallied.add)
   const remarks = tallied.remarks().map(({problem}) => problem.key)
-  return {rows, remarks, asked: openQuestions(all.reading), ...tallied.figures()}
+  const carried = all.reading.remarks.find(({problem}) => problem.key === 'ledger.remark.carried')?.problem.values
+  return {rows, remarks, carried, asked: openQuestions(all.reading), ...tallied.figures()}
 }
 
 test('an amount is the same however a book writes it', (t) => {
@@ -134,4 +146,76 @@ test('payments are turned when all are negative, and not when some are', (t) => 
     read('payments', head, ...all.map((amount, at) => [at, '5/10/2569', 'ก', amount])).rows.map(({amount}) => amount)
   t.deepEqual(amounts(-5, 0, -7), [500, 0, 700])
   t.deepEqual(amounts(-5, 7), [-500, 700])
+})
+
+test('the further lines of a voucher, which repeat neither number nor day, belong to it', (t) => {
+  for (const code of ['1101010101', null]) {
+    const {rows, remarks, carried} = read(
+      'vouchers',
+      ['วันที่', 'เลขที่ใบสำคัญ', 'รหัสบัญชี', 'รายการ', 'เดบิต', 'เครดิต'],
+      ['1/10/2568', 'JV69-001', code, 'ค่าวัสดุ', 1000, null],
+      [null, null, code, 'เงินสด', null, 1000],
+      ['2/10/2568', null, code, 'ค่าวัสดุ', 700, null],
+      [null, null, code, 'เงินสด', null, 700],
+      [null, null, null, 'ยอดยกไป', 1700, 1700],
+    )
+    t.deepEqual(
+      rows.map(({number, day}) => [number, day]),
+      [...Array(2).fill(['JV69-001', '2025-10-01']), ...Array(2).fill([null, '2025-10-02'])],
+    )
+    t.deepEqual([remarks, carried], [['ledger.remark.derived'], {rows: 2}])
+  }
+})
+
+test('sums by month or class are no rows, and money without day, number or payee is one', (t) => {
+  const payments = read(
+    'payments',
+    ['วันที่', 'เลขที่', 'ผู้รับเงิน', 'รายการ', 'จำนวนเงิน'],
+    ['1/10/2568', 1, 'รวมช่าง', null, 100],
+    [null, null, null, 'ค่าขนส่ง', 20],
+    ['รวมเดือน ตุลาคม 2568', null, null, null, 120],
+    [null, 2, 'รวมช่าง', null, 3],
+    [null, null, 'รวมเดือนพฤศจิกายน', null, 3],
+    [null, null, null, 'หนึ่งร้อยยี่สิบสามบาทถ้วน', 123],
+    [null, null, null, null, 123],
+  )
+  t.deepEqual([payments.rowCount, payments.total], [3, 123_00])
+  const balances = read(
+    'trialBalance',
+    ['รหัสบัญชี', 'ชื่อบัญชี', 'ยอดยกมา', 'เดบิต', 'เครดิต', 'ยอดยกไป'],
+    [1101010101, 'เงินสด', 0, 500, 0, 500],
+    [null, 'รวมสินทรัพย์', 0, 500, 0, 500],
+    [2101010102, 'เจ้าหนี้', 0, 0, 500, -500],
+    ['รวมหนี้สิน', null, 0, 0, 500, -500],
+  )
+  t.deepEqual([balances.rowCount, balances.total], [2, 500_00])
+})
+
+test('the day of an advance is not the day beneath the heading of its repayment', (t) => {
+  const {rows, asked} = readGrouped(
+    'advances',
+    4,
+    ['วัน เดือน ปี', 'สัญญายืมเลขที่', 'ชื่อผู้ยืม', 'จำนวนเงิน', 'การส่งใช้', null, 'คงค้าง'],
+    [null, null, null, null, 'วันที่', 'เงินสด', null],
+    ['3/11/2568', '1/2569', 'นายสมชาย ใจดี', 12000, '18/11/2568', 2000, 10000],
+  )
+  t.like(rows, [{day: '2025-11-03', amount: 10_000_00}])
+  t.deepEqual(asked, [])
+})
+
+test('a fuel slip is known by its book and its number', (t) => {
+  const {rows, asked} = readGrouped(
+    'fuel',
+    1,
+    ['วัน เดือน ปี', 'ใบสั่งจ่ายน้ำมัน', null, 'หมายเลขทะเบียนรถ', 'จำนวนเงิน (บาท)'],
+    [null, 'เล่มที่', 'เลขที่', null, null],
+    ['1/10/2568', 12, 1, 'กข 1234', 1280],
+    ['3/11/2568', 13, 1, 'กข 1234', 1600],
+  )
+  t.deepEqual([rows.map(({number}) => number), asked], [['12/1', '13/1'], []])
+})
+
+test('accumulated depreciation lessens an asset wherever its abbreviation stands', (t) => {
+  for (const name of ['คสส-ครุภัณฑ์', 'อาคารพักอาศัย-คสส.', 'คตส-โปรแกรมคอมพิวเตอร์']) t.is(sideOf('1205010103', name), -1)
+  t.is(sideOf('1205010101', 'อาคารพักอาศัย'), 1)
 })
