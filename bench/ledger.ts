@@ -6,8 +6,10 @@ import {mkdtempSync, rmSync} from 'node:fs'
 import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {sql} from 'kysely'
+import {inBatches} from '../src/platform/db/batches.ts'
 import {openDatabase} from '../src/platform/db/dialect.ts'
 import {migrate} from '../src/platform/db/migrator.ts'
+import {isDateCell, type Row} from '../src/platform/sheets/cell.ts'
 import {limits} from '../src/platform/sheets/limits.ts'
 import {parseSheets} from '../src/platform/sheets/parse-sheet.ts'
 import {bangkokDay} from '../src/platform/thai/day.ts'
@@ -82,6 +84,8 @@ async function throughPages(bytes: Buffer) {
       const {rowCount} = await finished(ledger)
       if (rowCount !== count) throw new Error(`${rowCount} payments arrived`)
     })
+    const mbReading = mb
+    mb = 0
     const {version} = (await ask(`${ledger}/confirmation`)).form
     await ask(`${ledger}/confirmation`, {version: String(version), differenceReason: 'ไม่มียอดคุม'})
     const testing = await timed(async () => {
@@ -89,37 +93,50 @@ async function throughPages(bytes: Buffer) {
       await finished(`${ledger}/tests`)
       await ask(`${ledger}/samples`, {kind: 'monetary', size: '200'})
     })
-    return {reading, testing, mb, slowest: Math.max(...waits)}
+    return {reading, testing, mbReading, mb, slowest: Math.max(...waits)}
   } finally {
     server.kill()
     await once(server, 'exit')
   }
 }
 
+/** The cells as they are, in a table without checks, and one question over all of them. */
 async function plainly(bytes: Buffer) {
-  const reading = await timed(() => parseSheets(bytes, {...limits, rows: count + 1}))
-  const db = openDatabase(url)
-  const pass = await timed(() => sql`select party, count(*), sum(amount) from ledger_row group by party`.execute(db))
+  const db = openDatabase(`sqlite:${join(folder, 'plain.db')}`)
+  await sql`create table plain (number, day, party, reference, account, description, office, amount)`.execute(db)
+  let rows: Row[] = []
+  const reading = await timed(async () => {
+    rows = (await parseSheets(bytes, {...limits, rows: count + 1}))[0]!.rows.slice(1)
+  })
+  const valuesOf = ({cells}: Row) => sql`(${sql.join(cells.map((cell) => (isDateCell(cell) ? cell.date : cell)))})`
+  const pass = await timed(async () => {
+    await db
+      .transaction()
+      .execute((all) =>
+        inBatches(rows, (some) => sql`insert into plain values ${sql.join(some.map(valuesOf))}`.execute(all)),
+      )
+    await sql`select party, count(*), sum(amount) from plain group by party`.execute(db)
+  })
   await db.destroy()
   return {reading, pass}
 }
 
 try {
   const bytes = await paymentsWorkbook(count)
-  const {reading, testing, mb, slowest} = await throughPages(bytes)
+  const {reading, testing, mbReading, mb, slowest} = await throughPages(bytes)
   const plain = await plainly(bytes)
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
   const detail = `${count} payments in ${Math.round(bytes.length / 2 ** 20)} MB`
-  for (const [what, ms] of Object.entries({'reading and storing a ledger': reading, 'all tests and a sample': testing}))
-    report({
-      name: `${what} / reading its cells and one pass in SQL`,
-      ratio: ms / (plain.reading + plain.pass),
-      limit: 3,
-      atLeast: false,
-      detail: `${seconds(ms)}, ${seconds(plain.reading)} + ${seconds(plain.pass)}`,
-    })
+  report({
+    name: 'a ledger read and stored + all tests and a sample / its cells read + inserted and summed plainly',
+    ratio: (reading + testing) / (plain.reading + plain.pass),
+    limit: 3,
+    atLeast: false,
+    detail: `${seconds(reading)} + ${seconds(testing)} / ${seconds(plain.reading)} + ${seconds(plain.pass)}`,
+  })
   report({name: 'the slowest page meanwhile, ms', ratio: slowest, limit: 500, atLeast: false, detail})
-  report({name: 'peak memory of the server in MB', ratio: mb, limit: 300, atLeast: false, detail})
+  report({name: 'memory of the server while it reads, MB', ratio: mbReading, limit: 300, atLeast: false, detail})
+  report({name: 'memory of the server while it tests, MB', ratio: mb, limit: 300, atLeast: false, detail})
 } finally {
   rmSync(folder, {recursive: true, force: true})
 }

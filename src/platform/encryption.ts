@@ -1,6 +1,7 @@
 // Encrypts stored values (AES-256-GCM), and makes the blind index by which an encrypted value is found exactly.
 import {createCipheriv, createDecipheriv, createHmac, createSecretKey, type KeyObject} from 'node:crypto'
 import {someBytes} from './random-bytes.ts'
+import {release} from './release.ts'
 import type {Keys} from './secrets.ts'
 
 /** Encrypts a text. `purpose` binds it to its column: moved elsewhere, it cannot be opened. */
@@ -29,14 +30,19 @@ export function sealBytes(key: Buffer, purpose: string, bytes: Uint8Array): Buff
   const nonce = someBytes(12)
   const cipher = createCipheriv('aes-256-gcm', secretOf(key), nonce).setAAD(Buffer.from(purpose))
   const body = cipher.update(bytes)
-  const end = cipher.final()
-  return Buffer.concat([nonce, cipher.getAuthTag(), body, end])
+  cipher.final()
+  const sealed = Buffer.concat([nonce, cipher.getAuthTag(), body])
+  release(body)
+  return sealed
 }
 
 export function openBytes(key: Buffer, purpose: string, sealed: Uint8Array): Buffer {
   const decipher = createDecipheriv('aes-256-gcm', secretOf(key), sealed.subarray(0, 12)).setAAD(Buffer.from(purpose))
   decipher.setAuthTag(sealed.subarray(12, 28))
-  return Buffer.concat([decipher.update(sealed.subarray(28)), decipher.final()])
+  const bytes = decipher.update(sealed.subarray(28))
+  // it only checks the tag: GCM holds nothing back
+  decipher.final()
+  return bytes
 }
 
 /** 64 hexadecimal characters, always the same for the same text; without the key they reveal nothing about it. */

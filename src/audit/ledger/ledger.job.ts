@@ -17,7 +17,7 @@ import {tally} from './tally.ts'
 const worker = new URL('./read-rows.worker.ts', import.meta.url)
 /** A thread that may have less collects its garbage sooner. */
 const workerMb = 256
-const piecesAtOnce = 4
+const piecesAtOnce = 10
 /** The share of the progress bar for reading the file. */
 const reading = 0.6
 

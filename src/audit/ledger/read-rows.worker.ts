@@ -1,4 +1,5 @@
 // The thread in which the file of a ledger is read.
+import {release} from '../../platform/release.ts'
 import {limits, rowsBeside, tooManyRows} from '../../platform/sheets/limits.ts'
 import {parseSheets} from '../../platform/sheets/parse-sheet.ts'
 import {answer} from '../../platform/sheets/worker.ts'
@@ -7,13 +8,12 @@ import {type RowsAsked, type RowsRead, readRows} from './read-rows.ts'
 
 const most = {...limits, rows: mostLedgerRows + rowsBeside, unpackedRows: 1000}
 
-await answer<RowsAsked & {bytes: Uint8Array<ArrayBuffer>}, never, RowsRead>(
+await answer<RowsAsked & {bytes: Uint8Array}, never, RowsRead>(
   async ({bytes, ...asked}) => {
     const sheets = await parseSheets(bytes, most).catch((error) => {
       throw error.told?.key === 'sheet.tooManyRows' ? tooManyRows(mostLedgerRows) : error
     })
-    // gives its memory back now
-    bytes.buffer.transfer(0)
+    release(bytes)
     return readRows(sheets, asked)
   },
   ({pieces}) => pieces.map(({buffer}) => buffer as ArrayBuffer),

@@ -3,6 +3,7 @@ import {letOthersIn} from '../db/batches.ts'
 import {openBytes, sealBytes} from '../encryption.ts'
 import {newId} from '../ids.ts'
 import {conflict, invalid, invalidField, notFound} from '../refusal.ts'
+import {release} from '../release.ts'
 import type {Keys} from '../secrets.ts'
 import {readSetting} from '../settings/index.ts'
 import type {Parts} from '../slice.ts'
@@ -68,6 +69,7 @@ export async function storeFile(work: Work, file: NewFile): Promise<string> {
     const bytes = sealWith ? sealBytes(sealWith.file, placeOf(id, position), piece) : piece
     sha256.update(bytes)
     await addChunk(work.db, {fileId: id, position, bytes})
+    if (sealWith) release(bytes)
     await letOthersIn()
   }
   await finishFile(work.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
@@ -128,6 +130,7 @@ export async function* fileContent({db, keys}: Pick<Parts, 'db' | 'keys'>, id: s
       throw new Error(`file ${id} is not what was stored`)
     const bytes = file.sealed ? opened(keys, placeOf(id, position), stored) : stored
     if (!bytes) throw conflict('file.keyLost')
+    if (file.sealed) release(stored)
     yield bytes as Buffer
   }
 }
@@ -139,6 +142,7 @@ export async function wholeFile(parts: Pick<Parts, 'db' | 'keys'>, id: string): 
   for await (const piece of fileContent(parts, id)) {
     whole.set(piece, at)
     at += piece.length
+    release(piece)
     await letOthersIn()
   }
   return whole

@@ -2,6 +2,7 @@
 import {parse} from 'node:querystring'
 import type {Context, Middleware, ParameterizedContext} from 'koa'
 import {Refusal} from '../refusal.ts'
+import {release} from '../release.ts'
 import type {State} from './context.ts'
 import {add, textLimit, tooLarge} from './sent.ts'
 
@@ -20,9 +21,8 @@ async function read(ctx: ParameterizedContext<State>, fileMegabytes: number): Pr
   if (kind === 'multipart') {
     const {readMultipart} = await import('./multipart.ts')
     Object.assign(ctx.state, await readMultipart(ctx, fileMegabytes))
-    // left to itself, the memory of a large file is given back only minutes later
     ctx.res.once('finish', () => {
-      for (const {bytes} of ctx.state.uploads) (bytes.buffer as ArrayBuffer).transfer(0)
+      for (const {bytes} of ctx.state.uploads) release(bytes)
     })
   } else if (kind === 'json') ctx.state.body = fromJson(await readText(ctx))
   else if (kind === 'urlencoded') ctx.state.body = fromForm(await readText(ctx))

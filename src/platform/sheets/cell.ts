@@ -23,8 +23,8 @@ export type Row = {row: number; cells: readonly Cell[]; hidden?: true; struck?: 
 /** Cells shown as one, whose value stands in the first. Rows as shown (from 1), columns from 0, both ends included. */
 export type Merge = {top: number; left: number; bottom: number; right: number}
 
-/** Rows from `first` to `last`, as `pack` makes them. */
-export type Packed = {first: number; last: number; bytes: Uint8Array}
+/** Rows from `first` to `last`, as `pack` makes them. `hasWords`: one of them `isWords`. */
+export type Packed = {first: number; last: number; hasWords: boolean; bytes: Uint8Array}
 
 export type Sheet = {
   name: string
@@ -43,6 +43,12 @@ export type Sheet = {
 export const isDateCell = (cell: Cell): cell is DateCell => typeof cell === 'object' && cell !== null && 'date' in cell
 
 export const isBadCell = (cell: Cell): cell is BadCell => typeof cell === 'object' && cell !== null && 'bad' in cell
+
+const isValue = (cell: Cell) =>
+  typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || (typeof cell === 'number' && cell > 100)
+
+/** Whether a row has several cells and no day or large number, as headings have. */
+export const isWords = ({cells}: Row): boolean => cells.length > 1 && !cells.some(isValue)
 
 /** A cell as text: a number in plain digits, a day as `5 มี.ค. 2531`, the original text of what could not be read. */
 export function textOf(cell: Cell | undefined): string {

@@ -1,5 +1,5 @@
 // Puts the cells of any kind of file into sheets, and holds the file to its limits meanwhile.
-import type {Cell, Merge, Packed, Row, Sheet} from './cell.ts'
+import {type Cell, isWords, type Merge, type Packed, type Row, type Sheet} from './cell.ts'
 import {corrupt, type Limits, lastRow, tooManyColumns, tooManyRows, tooManySheets} from './limits.ts'
 import {withoutHidden} from './merged-cells.ts'
 import {pack, packedAtOnce} from './packed-rows.ts'
@@ -51,7 +51,8 @@ export class SheetBuilder {
 
   #pack(): void {
     const rows = this.#further
-    if (rows.length > 0) this.#packed.push({first: rows[0]!.row, last: rows.at(-1)!.row, bytes: pack(rows)})
+    if (rows.length > 0)
+      this.#packed.push({first: rows[0]!.row, last: rows.at(-1)!.row, hasWords: rows.some(isWords), bytes: pack(rows)})
     this.#further = []
   }
 

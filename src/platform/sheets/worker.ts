@@ -1,4 +1,5 @@
 // Runs heavy work on files in a thread with a memory limit, one at a time.
+import {flushCompileCache} from 'node:module'
 import {parentPort, Worker, workerData} from 'node:worker_threads'
 import {type Message, Refusal, type RefusalKind} from '../refusal.ts'
 import {limits} from './limits.ts'
@@ -62,6 +63,8 @@ export async function answer<Input, Piece, Result>(
 ): Promise<void> {
   if (!parentPort) throw new Error('answer() belongs into a worker')
   const port = parentPort
+  // a thread is ended from outside, so it would take the types from its modules anew each time
+  flushCompileCache()
   try {
     const result = await task(workerData, (piece) => port.postMessage({piece}))
     port.postMessage({result}, handed(result))

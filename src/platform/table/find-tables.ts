@@ -1,6 +1,6 @@
 // Finds the tables of a workbook by their headings, wherever these stand.
 import {Refusal} from '../refusal.ts'
-import {type Cell, isDateCell, type Row, type Sheet} from '../sheets/cell.ts'
+import {isDateCell, isWords, type Row, type Sheet} from '../sheets/cell.ts'
 import {limits} from '../sheets/limits.ts'
 import {said} from './asking.ts'
 import type {Heading, HeadingReader} from './headings.ts'
@@ -100,11 +100,7 @@ function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader)
 export const isSameRow = (one: Row, other: Row): boolean =>
   one.cells.length === other.cells.length && one.cells.every((cell, at) => cell === other.cells[at])
 
-const isValue = (cell: Cell) =>
-  typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || (typeof cell === 'number' && cell > 100)
-
-export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean =>
-  row.cells.length > 1 && !row.cells.some(isValue) && knownIn(row, reader) > 1
+export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean => isWords(row) && knownIn(row, reader) > 1
 
 /** Where other headings follow on the same sheet. */
 function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted: number): Head | null {

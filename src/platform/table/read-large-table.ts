@@ -1,5 +1,5 @@
 // Reads a table that is too large to be held: found and matched in an outline of its sheets, then read row by row.
-import {type Cell, isDateCell, type Row, type Sheet} from '../sheets/cell.ts'
+import {type Cell, isDateCell, type Packed, type Row, type Sheet} from '../sheets/cell.ts'
 import {tooManyRows} from '../sheets/limits.ts'
 import {rowsBetween} from '../sheets/packed-rows.ts'
 import type {Day} from '../thai/day.ts'
@@ -60,7 +60,8 @@ function outlineOf(sheet: Sheet, reader: HeadingReader): Sheet {
   const rows = [...sheet.rows]
   const met = new Set<string>()
   let wanted = beneath.first
-  for (const row of rowsBetween(sheet, rows.at(-1)?.row ?? 0, end)) {
+  const matters = ({hasWords}: Packed) => hasWords || wanted > 0
+  for (const row of rowsBetween(sheet, rows.at(-1)?.row ?? 0, end, matters)) {
     if (mayBeHeadings(row, reader)) {
       const text = JSON.stringify(row.cells)
       wanted = Math.max(wanted, 1 + (met.has(text) ? beneath.again : beneath.first))
