@@ -39,9 +39,7 @@ export const findingSheet = (
   papers: readonly PaperReference[],
   heard: PaperBlock[],
 ): PaperDocument => ({
-  opening: row.engagementTitle
-    ? `การตรวจสอบ: ${row.engagementTitle}`
-    : `ข้อตรวจพบของ${words(`followUp.source.${row.source}`)} ตามหนังสือที่ ${row.sourceLetter}`,
+  opening: `การตรวจสอบ: ${row.engagementTitle}`,
   blocks: [
     {
       kind: 'facts',

@@ -17,6 +17,8 @@ import {findingSheet} from './finding.paper.ts'
 import {type FindingRow, inspectedFinding} from './finding.store.ts'
 import {findingAddress, findingsAddress} from './finding.ts'
 import {papersOfFinding} from './finding-reference.store.ts'
+import {otherFindingSheet} from './others/others.paper.ts'
+import {repliesTo} from './others/others.store.ts'
 import {urgentClock, urgentStanding} from './urgent/urgent.ts'
 
 const one = `${findingsAddress}/:id`
@@ -57,8 +59,12 @@ async function showFinding(ctx: Ctx, parts: Parts): Promise<void> {
 
 async function showSheet(ctx: Ctx, parts: Parts): Promise<void> {
   const row = await findingOf(ctx, parts)
-  const papers = row.engagementId === null ? [] : await papersOfFinding(parts.db, row.engagementId, row.id)
   const title = findingName(row, wordsFor(ctx))
-  const document = shownDocument(findingSheet(row, papers, await heardBlocks(parts.db, row, parts.clock.today())))
+  const heard = await heardBlocks(parts.db, row, parts.clock.today())
+  const document = shownDocument(
+    row.engagementId === null
+      ? otherFindingSheet(row, await repliesTo(parts.db, [row.id]), heard)
+      : findingSheet(row, await papersOfFinding(parts.db, row.engagementId, row.id), heard),
+  )
   await showDocument(ctx, parts, 'audit/finding/sheet', {title, crumbs: [], document, back: findingAddress(row.id)})
 }

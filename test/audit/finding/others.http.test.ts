@@ -1,4 +1,5 @@
 import test from 'ava'
+import {wordsOf} from '../../support/answers.ts'
 import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
 import {auditedAgency} from '../../support/follow-up.ts'
 import {letter, upload} from '../../support/others.ts'
@@ -92,4 +93,18 @@ test('a finding of others names a subject of its own agency, and days that can b
   t.regex((await auditor.client.get(`${others}/new`)).text, new RegExp(`<option value="${subject}"`))
   const finding = await send(t, auditor, others, letter(agency, {auditableId: subject}))
   t.like(await rowOf(finding), {auditableId: subject, receivedOn: '2026-11-05'})
+})
+
+test('on paper a finding of others names its letter and its replies, and the governor reads whose it is', async (t) => {
+  const {auditor, governor, agency} = await auditedAgency(t)
+  const finding = await send(t, auditor, others, letter(agency))
+  const reply = {letter: 'มห 0017.6/9', sentOn: '20/12/2569', nextDueOn: '10/1/2570', version: '1'}
+  await send(t, auditor, `${finding}/source-reply`, reply)
+  const sheet = await wordsOf(governor, `${finding}/print`)
+  t.regex(sheet, /ตผ 0056\/12 ลงวันที่ 2 พฤศจิกายน.*5 พฤศจิกายน.*มห 0017\.6\/9 ลงวันที่ 20 ธันวาคม.*10 มกราคม.*ถนนสั้นกว่าแบบ/)
+  t.notRegex(sheet, /แจ้งหน่วยรับตรวจเมื่อ|กระดาษทำการ|สาเหตุ/)
+  t.regex(
+    await wordsOf(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
+    /ตรวจรับงานไม่ครบตามสัญญา \(ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน ตามหนังสือที่ ตผ 0056\/12\).*เกินกำหนดตอบ 5 วัน/,
+  )
 })

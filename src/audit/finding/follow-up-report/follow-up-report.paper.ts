@@ -6,6 +6,8 @@ import type {Day} from '../../../platform/thai/day.ts'
 import {formatBaht} from '../../../platform/thai/money.ts'
 import {standingBadge} from '../board/board.page.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
+import {whoseFinding} from '../others/others.paper.ts'
+import {replyStanding} from '../others/others.ts'
 import {mostReported, type ReportedFinding} from './follow-up-report.store.ts'
 
 const words = translator('th')
@@ -75,7 +77,7 @@ function tablesOf(rows: readonly ReportedFinding[], today: Day): PaperBlock[] {
       ],
       rows: own.map((row, at) => [
         figure(String(at + 1)),
-        cell(row.title),
+        cell(row.engagementId === null ? `${row.title} (${whoseFinding(row)})` : row.title),
         cell(row.recommendation ?? '-'),
         cell(
           isFollowedUp(row) && row.dueOn !== null && row.dueOn < today
@@ -84,7 +86,7 @@ function tablesOf(rows: readonly ReportedFinding[], today: Day): PaperBlock[] {
         ),
         cell(standingBadge(row, words).label),
         figure(row.percent === null ? '-' : String(row.percent)),
-        cell(row.lastWords ?? '-'),
+        cell([row.lastWords, replyStanding(row, undefined, today, words)?.label].filter(Boolean).join(' ') || '-'),
       ]),
     },
   ])
