@@ -86,7 +86,7 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
       : (layout.people || keys.length === 0 ? /^รวม/ : subtotal).test(first) && words.length === 1 && !isWhole
   )
     return 'total'
-  const inBook = kindInBook(row, words, layout)
+  const inBook = isWhole && !sumInBook.test(first) ? null : kindInBook(row, words, layout)
   if (inBook) return inBook
   if (layout.people && (keys.length > 0 ? keys : texts).some((text) => vacant.test(text))) return 'vacant'
   const isOffice = layout.people && layout.needsLines && layout.namesOffice(row)
