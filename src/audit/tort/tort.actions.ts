@@ -20,7 +20,7 @@ type Held = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortS
 
 /**
  * Locks the finding, which has at most one case. Whoever records the first step is in charge of it.
- * @throws Refusal not-found; forbidden; conflict: changed meanwhile
+ * @throws Refusal not-found; forbidden: not in charge, or not independent of the agency; conflict: changed meanwhile
  */
 async function held(work: Work, findingId: string, action: 'keep' | 'settle', version: number): Promise<Held> {
   const finding = await findings.held(work, findingId, 'follow-up', null)
@@ -29,20 +29,20 @@ async function held(work: Work, findingId: string, action: 'keep' | 'settle', ve
   if ((row?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (!can(work.ability, action, 'TortCase', row ?? {unitId: finding.unitId, auditorId: work.actor.officialId}))
     throw forbidden('tort.problem.notInCharge')
-  return {finding, row, taken: row ? counting(await stepsOf(work.db, row.id)) : []}
-}
-
-async function open(work: Work, finding: FindingTable): Promise<TortCaseTable> {
   const {officialId} = work.actor
-  // the head of the unit sees every case anyway, and where he is the only auditor nobody else could begin
+  // the head of the unit sees every case anyway, and where he is the only auditor nobody else could keep it
   if (officialId !== null && !can(work.ability, 'settle', 'TortCase', finding)) {
     const [bar] = await barsOf(work.db, finding, officialId, work.today)
     if (bar) throw forbidden('tort.problem.barred', {what: bar.what})
   }
+  return {finding, row, taken: row ? counting(await stepsOf(work.db, row.id)) : []}
+}
+
+async function open(work: Work, finding: FindingTable): Promise<TortCaseTable> {
   const id = await cases.add(
     work,
     'keep',
-    {unitId: finding.unitId, findingId: finding.id, auditorId: officialId},
+    {unitId: finding.unitId, findingId: finding.id, auditorId: work.actor.officialId},
     'opened',
   )
   return cases.locked(work, id, null)

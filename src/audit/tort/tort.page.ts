@@ -29,6 +29,9 @@ export type TortRead = {
   row: TortCaseTable | undefined
   of: Pick<TortCaseTable, 'unitId' | 'auditorId'>
   steps: TortStepTable[]
+  /** What impairs the auditor in charge today. `isBarred`: he is the reader, and not the head of the unit. */
+  bar: string | null
+  isBarred: boolean
 }
 
 type Beside = {
@@ -48,7 +51,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const {finding, row, of, steps} = read
   const {ability, lang, today, t} = reader
   const {limits} = beside
-  const may = (action: string) => can(ability, action, 'TortCase', of)
+  const may = (action: string) => !read.isBarred && can(ability, action, 'TortCase', of)
   const address = tortAddress(finding.id)
   const taken = counting(steps)
   const standing = standingOf(finding, taken, limits)
@@ -69,6 +72,10 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
       text: standing.next && t('tort.groundless.todo'),
       items: null,
     },
+    impaired:
+      read.bar && standing.next && can(ability, 'confide', 'TortCase', of)
+        ? {tone: 'attention', title: t('tort.impaired', {what: read.bar}), text: t('tort.impairedTodo'), items: null}
+        : null,
     path: pathOf(taken, standing.next, reader),
     next: nextOf(standing, limits, reader),
     ways: possible.filter((kind) => expected.includes(kind)).map((kind) => way(kind, `tort.record.${kind}`)),

@@ -42,3 +42,19 @@ for (const [how, said] of [
     await step(t, chief, finding, 'closed', {onDay: '15/1/2570', words: 'ไม่มีความเสียหาย'})
     t.like(await read(governor, `${finding}/tort`), {outstanding: 0, groundless: {text: null}})
   })
+
+test('an auditor who turns out impaired no longer keeps his case, and the head is told to hand it over', async (t) => {
+  const {auditor, chief, agency} = await auditedAgency(t)
+  const finding = await send(t, auditor, '/audit/findings/others', letter(agency))
+  const tort = `${finding}/tort`
+  await step(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '5,000', words: 'สงสัยผู้ควบคุมงาน'})
+  const [{correct}] = (await read(auditor, tort)).steps
+  const kin = {relation: 'spouse', name: 'นางคู่ สมรส', agencyId: agency}
+  await send(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, kin)
+  const committee = {onDay: '10/11/2569', letter: 'มห 1/2', version: '2'}
+  t.is((await auditor.client.post(`${tort}/steps/new/committee`, committee)).status, 403)
+  t.is((await auditor.client.get(correct)).status, 403)
+  t.notRegex(await wordsOf(auditor, tort), /สงสัยผู้ควบคุมงาน/)
+  t.regex(await wordsOf(chief, tort), /ผู้ติดตามเรื่องนี้มีเหตุบั่นทอนความเป็นอิสระ.*สงสัยผู้ควบคุมงาน/)
+  await step(t, chief, finding, 'committee', committee)
+})
