@@ -6,7 +6,7 @@ import {type LedgerTest, rowsWhere, type Shape} from './book.ts'
 export function filledFields({kind, fields}: Shape): LedgerField[] {
   const filled: LedgerField[] =
     kind === 'trialBalance' ? ['account'] : ['number', 'day', kind === 'vouchers' ? 'account' : 'party', 'amount']
-  return filled.filter((field) => fields.includes(field))
+  return filled.filter((field) => fields.includes(field) && !(kind === 'advances' && field === 'amount'))
 }
 
 const marked = (column: 'empty' | 'unread'): LedgerTest => ({

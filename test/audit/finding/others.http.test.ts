@@ -102,7 +102,7 @@ test('on paper a finding of others names its letter and its replies, and the gov
   await send(t, auditor, `${finding}/source-reply`, reply)
   const sheet = await wordsOf(governor, `${finding}/print`)
   t.regex(sheet, /ตผ 0056\/12 ลงวันที่ 2 พฤศจิกายน.*5 พฤศจิกายน.*มห 0017\.6\/9 ลงวันที่ 20 ธันวาคม.*10 มกราคม.*ถนนสั้นกว่าแบบ/)
-  t.notRegex(sheet, /แจ้งหน่วยรับตรวจเมื่อ|กระดาษทำการ|สาเหตุ/)
+  t.notRegex(sheet, /แจ้งหน่วยรับตรวจเมื่อ|กระดาษทำการ|สาเหตุ|ข้อตรวจพบที่ 0/)
   t.regex(
     await wordsOf(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
     /ตรวจรับงานไม่ครบตามสัญญา \(ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน ตามหนังสือที่ ตผ 0056\/12\).*เกินกำหนดตอบ 5 วัน/,

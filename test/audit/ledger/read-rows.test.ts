@@ -1,6 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {sideOf} from '../../../src/audit/analysis/balances.ts'
+import {filledFields} from '../../../src/audit/analysis/cells.ts'
 import type {LedgerKind} from '../../../src/audit/ledger/ledger.ts'
 import {type RowRead, readRows} from '../../../src/audit/ledger/read-rows.ts'
 import {tally} from '../../../src/audit/ledger/tally.ts'
@@ -218,4 +219,8 @@ test('a fuel slip is known by its book and its number', (t) => {
 test('accumulated depreciation lessens an asset wherever its abbreviation stands', (t) => {
   for (const name of ['คสส-ครุภัณฑ์', 'อาคารพักอาศัย-คสส.', 'คตส-โปรแกรมคอมพิวเตอร์']) t.is(sideOf('1205010103', name), -1)
   t.is(sideOf('1205010101', 'อาคารพักอาศัย'), 1)
+})
+
+test('an advance that was repaid may leave what is owed empty', (t) => {
+  t.deepEqual(filledFields({kind: 'advances', fields: ['day', 'party', 'amount']}), ['day', 'party'])
 })

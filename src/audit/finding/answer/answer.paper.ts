@@ -34,7 +34,7 @@ const silent = (final: boolean) => (final ? 'ไม่ได้ชี้แจ�
 /** What stands under an issued finding. Silence about an amended finding leaves the earlier answer standing. */
 export function answerBlocks(finding: FindingTable, said: Answered | undefined, time: Time): PaperBlock[] {
   if (finding.issuedOn === null) return []
-  const name = `คำชี้แจงของหน่วยรับตรวจต่อข้อตรวจพบที่ ${finding.number}`
+  const name = `คำชี้แจงของหน่วยรับตรวจ${finding.engagementId === null ? '' : `ต่อข้อตรวจพบที่ ${finding.number}`}`
   if (said && answersIt(finding, said)) return [heading(`${name}: ${stanceOf(said)}`), ...saidBlocks(finding, said)]
   const due = finding.answerDueOn ?? time.responseDueOn
   const which = editionOf(finding) > 1 ? `ข้อตรวจพบฉบับที่ ${editionOf(finding)} ` : ''
