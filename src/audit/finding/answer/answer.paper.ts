@@ -53,8 +53,9 @@ const stanceOf = ({answer}: Answered) => words(`auditee.stance.${answer.stance}`
 
 const labelled = (label: string, typed: string | null) => (typed === null ? [] : lines(`${label} ${typed}`))
 
-function saidBlocks({number}: FindingTable, {answer, files}: Answered): PaperBlock[] {
+function saidBlocks({number, engagementId}: FindingTable, {answer, files}: Answered): PaperBlock[] {
   const {owner, actionDueOn, reply} = answer
+  const which = engagementId === null ? '' : `ข้อที่ ${number}`
   const plan = [
     ...(owner === null ? [] : [`ผู้รับผิดชอบ ${owner}`]),
     ...(actionDueOn === null ? [] : [`หน่วยรับตรวจกำหนดแล้วเสร็จ ${longDay(actionDueOn)}`]),
@@ -65,7 +66,7 @@ function saidBlocks({number}: FindingTable, {answer, files}: Answered): PaperBlo
     ...lines(plan.join(' ')),
     ...labelled('เอกสารประกอบคำชี้แจง', files.join(', ') || null),
     text(`ยืนยันคำชี้แจงโดย ${answer.confirmedByName} เมื่อวันที่ ${longDay(answer.confirmedOn)}`),
-    ...(reply === null ? [] : [heading(`ความเห็นของผู้ตรวจสอบต่อคำชี้แจงข้อที่ ${number}`), ...lines(reply)]),
+    ...(reply === null ? [] : [heading(`ความเห็นของผู้ตรวจสอบต่อคำชี้แจง${which}`), ...lines(reply)]),
   ]
 }
 
