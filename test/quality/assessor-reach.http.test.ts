@@ -1,4 +1,5 @@
 import test from 'ava'
+import {ledgerAddress} from '../../src/audit/ledger/ledger.ts'
 import {can} from '../../src/platform/access/ability.ts'
 import {actorOfAccount} from '../../src/platform/identity/index.ts'
 import {openSession} from '../../src/platform/identity/session.store.ts'
@@ -10,6 +11,7 @@ import {invited} from '../support/assessors.ts'
 import {idIn, read, send} from '../support/audit-plans.ts'
 import {onceOf} from '../support/database.ts'
 import {findingIn} from '../support/judged-work.ts'
+import {ledgerOf} from '../support/ledgers.ts'
 
 /** What the assessor may open: the assessment he was chosen for, and the pages of the sampled engagement. */
 const ofAssessment =
@@ -70,6 +72,16 @@ test('his lists hold what was opened to him, and nothing beside it', async (t) =
       t.true((await outsider.client.get(href)).status < 400, `${shown} leads to ${href}`)
   const records = (await read(outsider, '/trail')).items.map(({record}: {record: {kind: string}}) => record.kind)
   t.deepEqual([...new Set(records)].sort(), ['บทบาท', 'หน่วยงาน'])
+})
+
+onceOf(test)('he reads the ledgers on which the papers of his sample rest, and no others', async (t) => {
+  const {parts, outsider, sampled, others, unit} = await invited(t)
+  const statuses = []
+  for (const id of [sampled[0] ?? '', others[0] ?? '']) {
+    const ledger = await ledgerOf(parts, {id, unitId: unit}, 'payments', [{day: '2026-10-05', amount: 100}])
+    for (const page of ['', '/tests']) statuses.push((await outsider.client.get(ledgerAddress(ledger) + page)).status)
+  }
+  t.deepEqual(statuses, [200, 200, 404, 404])
 })
 
 test('he opens what proves conformance beside each score, until it is withdrawn', async (t) => {

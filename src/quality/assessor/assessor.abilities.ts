@@ -3,9 +3,9 @@ import {reachOf} from './reach.ts'
 
 /**
  * The audit unit and the governor see who may assess the unit; its head keeps the register and chooses. An external
- * assessor may read the engagements sampled for his assessment, with their papers and findings, and the evidence for
- * the standards. He may draw the sample himself, and keeps notes that nobody else reads. He sees nothing else of the
- * audit unit or the office.
+ * assessor may read the engagements sampled for his assessment, with their papers, ledgers and findings, and the
+ * evidence for the standards. He may draw the sample himself, and keeps notes that nobody else reads. He sees
+ * nothing else of the audit unit or the office.
  */
 export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind !== 'account') return
@@ -29,6 +29,6 @@ export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) =
   allow(['read', 'write'], 'AssessorNote', {assessmentId: {$in: assessments}, accountId: actor.accountId})
   if (engagements.length === 0) return
   allow('read', 'Engagement', {id: {$in: engagements}})
-  allow('read', 'WorkingPaper', {engagementId: {$in: engagements}})
+  for (const subject of ['WorkingPaper', 'Ledger']) allow('read', subject, {engagementId: {$in: engagements}})
   allow('inspect', 'Finding', {engagementId: {$in: engagements}})
 }
