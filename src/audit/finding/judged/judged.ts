@@ -7,7 +7,13 @@ const auditFinding: Subject = {
   name: 'audit-finding',
   label: {th: 'ข้อตรวจพบ', en: 'audit finding'},
   facts: {
-    foundBy: {type: 'text', values: ['unit', 'other-body'], absent: 'unit', label: {th: 'ผู้ตรวจพบ', en: 'who found it'}},
+    foundBy: {
+      type: 'text',
+      values: ['unit', 'other-body'],
+      absent: 'unit',
+      valueKeys: {unit: 'finding.foundBy.unit', 'other-body': 'finding.foundBy.otherBody'},
+      label: {th: 'ผู้ตรวจพบ', en: 'who found it'},
+    },
     hasCriteria: {type: 'flag', label: {th: 'การระบุเกณฑ์', en: 'criteria are stated'}},
     hasCondition: {type: 'flag', label: {th: 'การระบุสภาพที่พบ', en: 'the condition is stated'}},
     hasCause: {type: 'flag', label: {th: 'การระบุสาเหตุ', en: 'the cause is stated'}},
