@@ -39,7 +39,7 @@ export function revised(told: Telling, at: number, day: number): void {
   put(day + 1, 'chief-auditor', (work, parts) =>
     issueEdition(work, parts, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
   )
-  if (!found) put(day + 1, 'auditor', (work) => judgedAgain(work, told, reason))
+  if (!found) put(day + 1, 'auditor', (work) => judgedAgain(work, told))
 }
 
 /** What the agency has delivered so far becomes evidence of the paper. */

@@ -66,12 +66,14 @@ export async function matrixPlanned(work: Work, {story, ids}: Telling): Promise<
   }
 }
 
-/** What made the auditors withdraw a finding also shows that its control works. */
-export async function judgedAgain(work: Work, {ids}: Telling, resultNote: string): Promise<void> {
+/** The control of a withdrawn finding has failed all the same: another finding on it stands. */
+export async function judgedAgain(work: Work, {ids}: Telling): Promise<void> {
   const findings = await findingsInFile(work.db, ids.engagement)
   for (const row of await matrixOf(work.db, ids.engagement))
-    if (isInDoubt(row, findings))
-      await recordResult(work, ids.engagement, row.id, {result: 'effective', resultNote, version: row.version})
+    if (isInDoubt(row, findings)) {
+      const {resultNote, version} = row
+      await recordResult(work, ids.engagement, row.id, {result: 'failed', resultNote, version})
+    }
 }
 
 /** During fieldwork, only the first control has been tested. */
