@@ -72,7 +72,7 @@ export async function judgedAgain(work: Work, {ids}: Telling): Promise<void> {
   for (const row of await matrixOf(work.db, ids.engagement))
     if (isInDoubt(row, findings)) {
       const {resultNote, version} = row
-      await recordResult(work, ids.engagement, row.id, {result: 'failed', resultNote, version})
+      await recordResult(work, ids.engagement, row.id, {result: 'failed', resultNote: resultNote ?? '', version})
     }
 }
 
