@@ -7,6 +7,7 @@ import {auditorsToJudge, recordsOf} from '../auditor/auditor.store.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
 import {itemsOf} from '../plan/plan-item.store.ts'
+import {paidInTort} from '../tort/tort.store.ts'
 import {ageOf, ages, type Counted, type Figures} from './annual-report.ts'
 
 /** How many months after the end of fieldwork a report is due (IA-07). */
@@ -77,6 +78,7 @@ async function findings(db: Reader, {unitId, from, asOf}: Span) {
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .select(['finding.severity', 'finding.issuedOn', 'finding.closedOn', 'finding.closureVerified'])
     .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
+    .select(paidInTort.as('recovered'))
     .select(agencyColumns)
     .where('finding.unitId', '=', unitId)
     .where('finding.engagementId', 'is not', null)
@@ -87,8 +89,8 @@ async function findings(db: Reader, {unitId, from, asOf}: Span) {
   const issued = all.filter(({issuedOn}) => (issuedOn ?? '') >= from)
   const open = all.filter(({closedOn}) => closedOn === null || closedOn > asOf)
   const aged = Map.groupBy(open, ({issuedOn}) => ageOf(daysBetween(issuedOn ?? asOf, asOf)))
-  const sum = (part: 'damage' | 'wronglyPaid' | 'toReturn' | 'returned') =>
-    issued.reduce((total, row) => total + (row[part] ?? 0), 0)
+  const sum = (part: 'damage' | 'wronglyPaid' | 'toReturn' | 'returned' | 'recovered') =>
+    issued.reduce((total, row) => total + Number(row[part] ?? 0), 0)
   return {
     issued: issued.length,
     implemented: issued.filter(({closedOn, closureVerified}) => closedOn && closedOn <= asOf && closureVerified).length,
@@ -99,7 +101,7 @@ async function findings(db: Reader, {unitId, from, asOf}: Span) {
     damage: sum('damage'),
     wronglyPaid: sum('wronglyPaid'),
     toReturn: sum('toReturn'),
-    returned: sum('returned'),
+    returned: sum('returned') + sum('recovered'),
   }
 }
 

@@ -25,6 +25,15 @@ test('what was returned and what was paid in a tort case make one sum, on the bo
   )
 })
 
+test('the yearly report counts what was paid in a tort case as returned', async (t) => {
+  const {auditor, issued} = await hearing(t)
+  const finding = `/audit/findings/${await issued({damage: '5,000'})}`
+  await step(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
+  await step(t, auditor, finding, 'payment', {onDay: '15/1/2570', amount: '2,000'})
+  const report = await send(t, auditor, '/audit/annual-reports', {year: '2570'})
+  t.is((await read(auditor, report)).figures.returned, 200_000)
+})
+
 for (const [how, said] of [
   ['withdraws', /ข้อตรวจพบของเรื่องนี้ถูกถอนแล้ว/],
   ['amends', /ข้อตรวจพบของเรื่องนี้ไม่ระบุความเสียหายแล้ว/],
