@@ -27,14 +27,14 @@ import {records} from './records.ts'
 import {reportMatter} from './report/report.ts'
 import {teamAbilities} from './team/team.abilities.ts'
 
-export {ageOf, ages} from './annual-report/annual-report.ts'
-export {changesOf, throughDeputy, toGovernor} from './approval.ts'
 export {
   type Attached,
   attachAll,
   saidOf,
   uploadsOf,
-} from './attachments.ts'
+} from '../platform/files/index.ts'
+export {ageOf, ages} from './annual-report/annual-report.ts'
+export {changesOf, throughDeputy, toGovernor} from './approval.ts'
 export {type AuditorRow, type AuditUnit, auditorsToJudge, auditUnitNames, auditUnits} from './auditor/auditor.store.ts'
 export {conductRows} from './conduct/conduct.store.ts'
 export {type Conduct, type ConductRows, conductOn} from './conduct/conduct.ts'

@@ -1,11 +1,15 @@
 // Files sent together with a form, none of which is stored twice.
 import {createHash} from 'node:crypto'
-import {filesOfRecords, storeFile} from '../platform/files/index.ts'
-import type {Upload} from '../platform/http/context.ts'
-import type {Work} from '../platform/work.ts'
+import type {Upload} from '../http/context.ts'
+import type {Work} from '../work.ts'
+import {type NewFile, storeFile} from './file.actions.ts'
+import {filesOfRecords} from './file.store.ts'
 
 /** `earlier`: other records of the same subject that belong to the same matter. */
-type Owner = {subject: string; subjectId: string; unitId: string; earlier?: readonly string[]}
+type Owner = {subject: string; subjectId: string; unitId: string; earlier?: readonly string[]} & Pick<
+  NewFile,
+  'sealWith'
+>
 
 /** How many files were stored, and the names of those that were there already. */
 export type Attached = {kept: number; repeated: string[]}
