@@ -2,6 +2,7 @@ import {audit} from './audit/index.ts'
 import {committee} from './committee/index.ts'
 import {compliance} from './compliance/index.ts'
 import {home} from './home.ts'
+import {integrity} from './integrity/index.ts'
 import {performance} from './performance/index.ts'
 import {personnel} from './personnel/index.ts'
 import {backup} from './platform/backup/index.ts'
@@ -42,4 +43,5 @@ export const slices: Slice[] = [
   quality,
   committee,
   performance,
+  integrity,
 ]

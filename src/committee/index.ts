@@ -20,7 +20,10 @@ import {resolutionSubject} from './resolution/resolution.ts'
 import {judgedResolution} from './resolution/resolution-judged.ts'
 import {committeeTies} from './ties.ts'
 
+export {namesTyped} from './agenda/agenda-item.ts'
 export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.ts'
+
+export const conflictsAmong = later(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)
 
 export const committee: Slice = {
   name: 'committee',

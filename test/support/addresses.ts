@@ -1,6 +1,7 @@
 import {agreementAddresses} from './agreement-addresses.ts'
 import {appraisalAddresses} from './appraisal-addresses.ts'
 import {calibrationAddresses} from './calibration-addresses.ts'
+import {integrityAddresses} from './integrity-addresses.ts'
 import {matrixAddresses} from './matrix-addresses.ts'
 import {meetingAddresses} from './meeting-addresses.ts'
 import {qualityAddresses} from './quality-addresses.ts'
@@ -200,6 +201,7 @@ const schedule: Record<string, May> = {
 /** Every address of the application and who may open it. Add new ones here first. */
 export const addresses: Record<string, May> = {
   ...matrixAddresses,
+  ...integrityAddresses,
   ...meetingAddresses,
   ...qualityAddresses,
   ...appraisalAddresses(officials),

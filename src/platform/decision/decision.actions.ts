@@ -150,7 +150,7 @@ export async function recallPaper(
   work.record({...told('recalled', decision), reason})
   const ended = {decisionId: id, state: 'recalled' as const, on: work.today, office: null, words: reason}
   const kind = await paperKind(parts.slices, decision.matter)
-  await kind.ended(work, decision.subjectId, ended)
+  await kind.ended(work, decision.subjectId, ended, parts)
 }
 
 /**

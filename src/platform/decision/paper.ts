@@ -3,6 +3,7 @@ import type {Office} from '../access/mandate.ts'
 import type {Reader} from '../db/database.ts'
 import type {Note, PaperForm} from '../documents/index.ts'
 import type {Translate} from '../messages/index.ts'
+import type {Parts} from '../slice.ts'
 import type {Day} from '../thai/day.ts'
 import type {Work} from '../work.ts'
 
@@ -75,7 +76,15 @@ export type Asked = RouteStep['kind'] | NonNullable<Paper['asks']>
 export type Ending = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
 
 /** How a paper ended. `on` is the day of the signature; `office` is the office that decided, whoever signed for it. */
-export type Ended = {decisionId: string; state: Ending; on: Day; office: Office | null; words: string | null}
+export type Ended = {
+  decisionId: string
+  state: Ending
+  on: Day
+  office: Office | null
+  words: string | null
+  /** The lines under the last signature. */
+  signature?: string[]
+}
 
 /** One kind of paper, by its matter in `Slice.papers`. */
 export type PaperKind = {
@@ -96,7 +105,7 @@ export type PaperKind = {
   /** What has changed in the record since the paper was approved or noted. It stands beside the paper. */
   since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
   /** Brings the record into the state that follows from the decision. */
-  ended(work: Work, subjectId: string, ended: Ended): Promise<void>
+  ended(work: Work, subjectId: string, ended: Ended, parts: Parts): Promise<void>
 }
 
 export const heading = (text: string): PaperBlock => ({kind: 'heading', text})

@@ -36,6 +36,7 @@ export async function settle(work: Work, parts: Parts, {decision, steps, step}: 
   const {signer, signedOn, onPaper} = pen
   if (outcome === 'sign') assertOtherSide(steps, step, signer)
   const names = await officeNames(parts, work.db, decision.unitId)
+  const signature = signatureLines(signer.name, step.office, signer.mandate, names)
   await updateStep(work.db, step.id, {
     state: 'done',
     outcome,
@@ -45,7 +46,7 @@ export async function settle(work: Work, parts: Parts, {decision, steps, step}: 
     signedByName: signer.name,
     capacity: signer.capacity,
     mandateId: signer.mandate?.id ?? null,
-    signature: JSON.stringify(signatureLines(signer.name, step.office, signer.mandate, names)),
+    signature: JSON.stringify(signature),
     signedOn,
     onPaper: onPaper ? 1 : 0,
     recordedAt: work.now,
@@ -68,7 +69,8 @@ export async function settle(work: Work, parts: Parts, {decision, steps, step}: 
     return
   }
   const office = ended === 'returned' ? null : step.office
-  await kind.ended(work, decision.subjectId, {decisionId: decision.id, state: ended, on: signedOn, office, words})
+  const how = {decisionId: decision.id, state: ended, on: signedOn, office, words, signature}
+  await kind.ended(work, decision.subjectId, how, parts)
   if (kind.printed && wentOut(ended)) await keepIssued(work, parts, kind.printed, decision.subjectId, {on: signedOn})
   await close(work, decision, ended, signedOn)
 }

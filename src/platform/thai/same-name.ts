@@ -4,7 +4,7 @@ import {cleanText} from './clean-text.ts'
 import {splitTitle} from './title.ts'
 
 /** A name without its title, with single spaces. */
-function bareName(name: string): string {
+export function bareName(name: string): string {
   const [first = '', ...others] = cleanText(name).split(' ')
   return [splitTitle(first)?.rest ?? first, ...others].filter(Boolean).join(' ')
 }

@@ -1,0 +1,49 @@
+import type {Abilities, DefineAbilities} from '../platform/access/ability.ts'
+import {desks, disciplineMatter, docketSubject} from './docket/docket.ts'
+import {barredPapers, dutiesHeld, keptPapers} from './ties.ts'
+
+/** `inquire`: the steps of a committee. `keep`: all others. `assign`: who works on it, and who may not know of it. */
+const ofDuty = {officer: ['read', 'inquire', 'keep'], investigator: ['read', 'inquire'], reader: ['read']}
+
+/**
+ * A docket is open to the office at whose desk it lies, to those who have a duty in it and, once it is submitted, to
+ * whoever has the governor's power over discipline. A bar closes it to any of them. Duties and bars are rows, which
+ * `docket/access.store.ts` asks for; never ask `can` or `visible` alone about a docket.
+ */
+export const abilities: DefineAbilities = (define) => {
+  const {actor, allow, provinces, tied} = define
+  if (actor.kind !== 'account') return
+  const {accountId, officialId} = actor
+  allow('enter', docketSubject, {unitId: {$in: provinces('hr-head', 'hr-officer', 'head-of-office')}})
+  for (const desk of desks)
+    allow(['read', 'inquire', 'keep', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
+  allow('read', docketSubject, {unitId: {$in: commanded(define)}, state: {$ne: 'received'}})
+  for (const duty of tied(dutiesHeld))
+    allow(ofDuty[duty as keyof typeof ofDuty], 'DocketDuty', {accountId, duty, endedOn: null})
+  allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
+  paperAbilities(define)
+}
+
+/** The provinces in which he has the governor's power over discipline. A delegation of all matters does not give it. */
+const commanded = ({provinces, mandates}: Abilities): string[] => [
+  ...provinces('governor'),
+  ...mandates().flatMap(({mandate: {office, kind, matters}, provinces}) =>
+    office === 'governor' && (matters?.includes(disciplineMatter) ?? kind !== 'delegated') ? provinces : [],
+  ),
+]
+
+/** Papers of a docket pass no front office: its keepers record what was signed with a pen. */
+function paperAbilities(define: Abilities): void {
+  const {actor, allow, forbid, has, tied} = define
+  const [matter, kept, barred] = [disciplineMatter, tied(keptPapers), tied(barredPapers)]
+  allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: kept}})
+  if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: kept}})
+  if (actor.mandates.length > 0 && commanded(define).length === 0) {
+    forbid('decide', 'DecisionStep', {matter, office: 'governor'})
+    const others = {decisionId: {$nin: kept}, signedBy: {$ne: actor.accountId}}
+    forbid('read', 'DecisionStep', {matter, office: 'governor', ...others})
+  }
+  if (barred.length === 0) return
+  forbid(['read', 'decide', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: barred}})
+  forbid(['read', 'recall'], 'Decision', {id: {$in: barred}})
+}

@@ -1,0 +1,108 @@
+// Every kind of step, with what it holds beside its day, its letter and its words. Ids of steps end in `StepId`.
+import type {Day} from '../../platform/thai/day.ts'
+
+type Nothing = Record<string, never>
+
+export type ScreeningEnd = 'ours' | 'other-commander' | 'anti-corruption' | 'service' | 'closed'
+export type Finder = 'nacc' | 'nacc-unusual-wealth' | 'pacc'
+export type Service = 'hand' | 'refused' | 'post' | 'post-abroad'
+export type Subcommittee = 'province' | 'department' | 'ministry'
+export type Superior = 'ministry-subcommittee' | 'ocsc'
+
+export const penalties = ['ภาคทัณฑ์', 'ตัดเงินเดือน', 'ลดเงินเดือน', 'ปลดออก', 'ไล่ออก'] as const
+export type Penalty = (typeof penalties)[number]
+
+/** Somebody named by an order to find facts or to inquire. `key` stays his through later orders. */
+export type Member = {
+  key: string
+  officialId: string | null
+  name: string
+  post: string
+  positionType: string | null
+  positionLevel: string | null
+  capacity: 'chair' | 'member' | 'secretary'
+  qualified: boolean
+}
+
+export type Opinion = {
+  accusedId: string
+  guilt: 'none' | 'minor' | 'serious'
+  section: string | null
+  penalty: Penalty | null
+}
+
+/** Money is in satang. */
+export type Details = {
+  note: Nothing
+  evidence: Nothing
+
+  added: Nothing
+  told: {what: 'receipt' | 'progress' | 'result'}
+
+  /** The day on which it is proposed is the day on which the matter reaches the commander. */
+  screened: {end: ScreeningEnd; proposedOn: Day}
+  'sent-on': {to: string}
+  joined: {docketId: string}
+  'grounds-decided': {grounds: 'none' | 'minor' | 'serious'; corruption: boolean}
+  'finding-received': {finder: Finder; serious: boolean; corruption: boolean; section: string | null}
+  'review-asked': Nothing
+  'review-answered': {stands: boolean}
+  manifest: {ground: 'absence' | 'sentence' | 'confession'}
+  'accused-moved': {commander: string; stillOurs: boolean}
+  'accused-left': {how: 'resigned' | 'retired' | 'other'}
+  'accused-died': Nothing
+
+  'fact-finding-ordered': {members: Member[]}
+  'fact-finding-reported': {grounds: boolean}
+  'inquiry-ordered': {accusedIds: string[]; serious: boolean; members: Member[]; chairBelowAccused: boolean}
+  'members-changed': {members: Member[]; chairBelowAccused: boolean}
+  'chair-informed': Nothing
+  /** The step's day is that of handing over or posting; `knownOn` is when he counts as knowing. */
+  'order-served': {way: Service; knownOn: Day}
+  objection: {memberKey: string; ground: string}
+  'objection-answered': {objectionStepId: string}
+  'objection-decided': {objectionStepId: string; upheld: boolean}
+  'member-out': {memberKey: string; why: 'undecided' | 'kin' | 'left' | 'other'; objectionStepId: string | null}
+  meeting: {purpose: 'first' | 'questioning' | 'charge' | 'opinion'; present: string[]}
+  statement: {of: 'accused' | 'witness'}
+  charged: {section: string}
+  'charge-served': {way: Service; knownOn: Day}
+  heard: {answer: 'denies' | 'admits' | 'waived'}
+  extended: {of: 'inquiry' | 'decision'; days: number}
+  'delay-reported': Nothing
+  'nacc-told': Nothing
+  'inquiry-reported': {accusedIds: string[]; opinions: Opinion[]}
+
+  'sent-to-committee': {to: Subcommittee}
+  resolved: {by: Subcommittee; resolutionId: string | null; guilt: Opinion['guilt']; penalty: Penalty | null}
+
+  suspended: {orderId: string | null}
+  'suspension-reviewed': {stillNeeded: boolean}
+  'brought-back': {backOn: Day; orderId: string | null}
+  /** An end without a penalty. */
+  discharged: {outcome: 'no-guilt' | 'remitted'}
+  'penalty-ordered': {
+    penalty: Penalty
+    serious: boolean
+    section: string
+    salary: number | null
+    cutPercent: number | null
+    cutMonths: number | null
+    cutAMonth: number | null
+    replacesStepId: string | null
+    orderId: string | null
+  }
+  'penalty-served': {way: Service; knownOn: Day}
+  'penalty-cancelled': {penaltyStepId: string; orderId: string | null}
+  'reported-up': {to: Superior}
+  'superior-answered': {changes: boolean}
+  appealed: Nothing
+  'appeal-extended': Nothing
+  'appeal-decided': {outcome: 'upheld' | 'reduced' | 'increased' | 'quashed' | 'quashed-procedure'}
+  anew: {serious: boolean}
+  'grievance-filed': {causeKnownOn: Day}
+  'grievance-decided': {outcome: 'upheld' | 'dismissed' | 'late' | 'withdrawn'}
+  closed: Nothing
+}
+
+export type StepName = keyof Details

@@ -1,0 +1,37 @@
+import {filesFor, filesForMany} from '../../platform/files/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
+import {panelsOf} from '../../platform/panels.ts'
+import {recordSeen} from '../../platform/seen.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {timelineFor} from '../../platform/trail/index.ts'
+import {sectionsOf} from '../sections.ts'
+import {shownSteps, waysIn} from '../step/step.page.ts'
+import {docketPage} from './docket.page.ts'
+import {dockets, stepRowsOf} from './docket.store.ts'
+import {docketAddress, docketSubject, stepSubject} from './docket.ts'
+import {openDocket} from './held.ts'
+
+export function docketRoutes(router: Routes, parts: Parts): void {
+  router.get(docketAddress(':id'), (ctx) => showDocket(ctx as Ctx, parts))
+}
+
+async function showDocket(ctx: Ctx, parts: Parts): Promise<void> {
+  const opened = await openDocket(ctx, parts)
+  const {docket} = opened
+  const {caller, lang} = ctx.state
+  const t = wordsFor(ctx)
+  await recordSeen(parts, caller, async (work) => dockets.tell(work, docket, 'viewed'))
+  const rows = await stepRowsOf(parts.db, docket.id)
+  const ids = rows.map(({id}) => id)
+  const [files, stepFiles, sections, panels, history] = await Promise.all([
+    filesFor(parts, docketSubject, docket.id, t),
+    filesForMany(parts, stepSubject, ids, t),
+    sectionsOf({parts, caller, opened, lang, t}),
+    panelsOf(parts, caller, {subject: docketSubject, id: docket.id}, lang),
+    timelineFor(parts, caller, docketSubject, docket.id, lang, 5),
+  ])
+  const steps = shownSteps(opened, rows, stepFiles, t)
+  const beside = {ways: waysIn(opened, parts.clock.today(), t), ...steps, files, sections, panels, history}
+  show(ctx, parts, 'integrity/docket/show', docketPage(opened, beside, lang, t))
+}

@@ -1,0 +1,18 @@
+// What stands on the page of a docket beside the complaint and its steps.
+import type {Sections} from './docket/docket.page.ts'
+import type {Reading, Section} from './docket/section.ts'
+
+/** Above what is next. */
+const top: Section[] = []
+
+/** Between what is next and the complaint. */
+const main: Section[] = []
+
+const aside: Section[] = []
+
+export async function sectionsOf(reading: Reading): Promise<Sections> {
+  const shown = async (sections: Section[]) =>
+    (await Promise.all(sections.map((section) => section(reading)))).filter((panel) => panel !== null)
+  const found = await Promise.all([shown(top), shown(main), shown(aside)])
+  return {top: found[0], main: found[1], aside: found[2]}
+}

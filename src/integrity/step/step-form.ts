@@ -1,0 +1,92 @@
+// The form of a step: its own questions between the fields that many steps share.
+import {z} from 'zod'
+import {acceptedFiles} from '../../platform/files/index.ts'
+import type {State} from '../../platform/http/context.ts'
+import type {FieldDefinition} from '../../platform/http/form.ts'
+import {zodProblems} from '../../platform/http/zod-problems.ts'
+import type {Translate} from '../../platform/messages/index.ts'
+import {invalid, type Problem} from '../../platform/refusal.ts'
+import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import type {Said} from '../docket/dossier.ts'
+import * as ask from './ask.ts'
+import type {At, Draft, Refuse, Shared, StepKind} from './step.ts'
+
+const sharedNames = ['onDay', 'letter', 'words', 'files']
+
+function labelOf({area, kind, own = []}: StepKind, name: string, {field}: Pick<ask.Ask, 'field'>): string {
+  const isShared = sharedNames.includes(name) && !(own as readonly string[]).includes(name)
+  return field.label ?? (isShared ? `docket.field.${name}` : `${area}.${kind}.${name}`)
+}
+
+const longest = 20_000
+
+async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
+  const {signed, letter, words} = kind
+  return {
+    ...(!signed && {onDay: ask.day({first: formatDay(at.today, 'th', 'numeric')})}),
+    ...(letter && {letter: (letter === 'required' ? ask.text : ask.optionalText)(120, {width: 'medium'})}),
+    ...(await kind.asks?.(at)),
+    ...(words && {words: (words === 'required' ? ask.lines : ask.optionalLines)(longest, {rows: 6})}),
+  }
+}
+
+export const fieldOf = (
+  name: string,
+  label: string,
+  {field: {choices, ...field}}: Pick<ask.Ask, 'field'>,
+  t: Translate,
+) =>
+  ({
+    ...field,
+    name,
+    label,
+    ...(choices && {
+      options: choices.map((each) => ('word' in each ? {value: each.value, label: t(each.word)} : each)),
+    }),
+  }) satisfies FieldDefinition
+
+/** Its fields, and what they hold at first. */
+export async function formOf(kind: StepKind, at: At, t: Translate) {
+  const asks = Object.entries(await asksOf(kind, at))
+  const files = {kind: 'file', multiple: true, accept: acceptedFiles(), optional: kind.files === 'optional'} as const
+  const all = [...asks, ...(kind.files ? [['files', {field: files}] as const] : [])]
+  return {
+    fields: all.map(([name, each]): FieldDefinition => fieldOf(name, labelOf(kind, name, each), each, t)),
+    first: Object.fromEntries(asks.flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]]))),
+  }
+}
+
+/** Each answer that can be read, and what is wrong with the others. */
+export async function readAsks(asks: ask.Asks, body: State['body']) {
+  const [answers, problems]: [Record<string, unknown>, Problem[]] = [{}, []]
+  for (const [name, {schema}] of Object.entries(asks)) {
+    const read = await z.object({[name]: schema}).safeParseAsync({[name]: body[name]})
+    if (read.success) answers[name] = read.data[name]
+    else problems.push(...zodProblems(read.error))
+  }
+  return {answers, problems}
+}
+
+/** Reads a submitted step. @throws Refusal invalid, with all its problems */
+export async function readStep(kind: StepKind, at: At, body: State['body'], hasFiles: boolean) {
+  const asks = await asksOf(kind, at)
+  const {answers, problems} = await readAsks(asks, body)
+  const isReadable = problems.every(({field}) => sharedNames.includes(field))
+  const refuse: Refuse = (field, key, values) => void problems.push({field, message: values ? {key, values} : {key}})
+  const given = {onDay: at.today, letter: null, words: null, ...answers} as ask.Answers<ask.Asks> & Shared
+  const {onDay, letter, words} = given
+  const earliest = kind.earliest?.(at) ?? at.docket.receivedOn
+  if (onDay > at.today) refuse('onDay', 'docket.problem.notYet')
+  if (onDay < earliest && !kind.signed) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
+  if (kind.files === 'required' && !hasFiles) refuse('files', 'docket.problem.noFile')
+  if (!isReadable) throw invalid(problems)
+  const draft = {kind: kind.kind, onDay, letter, words, details: await kind.details(at, given, refuse)} as Draft
+  problems.push(...((await kind.problems?.(at, draft)) ?? []))
+  if (problems.length > 0) throw invalid(problems)
+  const said: Said = Object.entries(asks).flatMap(([name, each]) => {
+    const value = sharedNames.includes(name) ? null : each.say(answers[name])
+    return value === null ? [] : [{label: labelOf(kind, name, each), value}]
+  })
+  const typed = Object.fromEntries(Object.keys(asks).map((name) => [name, body[name]]))
+  return {draft, given, typed, said: kind.says?.(at, draft, said) ?? said}
+}

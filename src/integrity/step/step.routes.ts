@@ -1,0 +1,121 @@
+import {z} from 'zod'
+import {showIssued} from '../../platform/documents/index.ts'
+import {uploadsOf} from '../../platform/files/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {requiredText} from '../../platform/http/fields.ts'
+import type {FieldDefinition} from '../../platform/http/form.ts'
+import {formPage} from '../../platform/http/form-page.ts'
+import {changing, formRoute, type Given} from '../../platform/http/form-route.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
+import {queryOf} from '../../platform/http/query.ts'
+import {readForm} from '../../platform/http/read-form.ts'
+import {conflict, notFound} from '../../platform/refusal.ts'
+import {recordSeen} from '../../platform/seen.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {knownDocket} from '../docket/access.store.ts'
+import {docketCrumbs} from '../docket/docket.page.ts'
+import {stepById, steps} from '../docket/docket.store.ts'
+import {docketAddress, newStepAddress, stepAddress} from '../docket/docket.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import {openDocket} from '../docket/held.ts'
+import {kindOf} from '../kinds.ts'
+import {stepPaper} from './paper.ts'
+import {numberStep, takeStep, whenOf, whoOf, withdrawStep} from './step.actions.ts'
+import {stepName} from './step.page.ts'
+import {formOf} from './step-form.ts'
+
+const one = stepAddress(':id', ':step')
+const change = changing(async (ctx, parts) => (await openDocket(ctx, parts)).docket, docketAddress, 'docket.said.')
+
+export function stepRoutes(router: Routes, parts: Parts): void {
+  router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx as Ctx, parts))
+  formRoute(router, {
+    path: newStepAddress(':id', ':kind'),
+    show: (ctx, given) => showNewStep(ctx, parts, given),
+    submit(ctx) {
+      const kind = String(ctx.params.kind)
+      const taken = {
+        kind,
+        accusedId: queryOf(ctx).accused ?? null,
+        body: ctx.state.body,
+        uploads: uploadsOf(ctx.state.uploads),
+      }
+      const said = kindOf(kind)?.signed ? 'proposed' : 'recorded'
+      return change(ctx, parts, said, (work, docketId) => takeStep(work, parts, {...taken, docketId}))
+    },
+  })
+  router.get(`${one}/paper`, (ctx) => showPaper(ctx as Ctx, parts))
+  for (const [name, field, act] of [
+    ['withdrawal', {name: 'reason', kind: 'textarea', label: 'docket.field.withdrawnReason', max: 1000}, withdrawStep],
+    ['number', {name: 'letter', kind: 'text', label: 'docket.field.letter', max: 120}, numberStep],
+  ] as const)
+    formRoute(router, {
+      path: `${one}/${name}`,
+      show: (ctx, given) => showChange(ctx, parts, name, field, given),
+      submit: (ctx) =>
+        change(ctx, parts, name, (work, id) => {
+          const typed = readForm(z.object({[field.name]: requiredText(field.max)}), ctx.state.body)
+          return act(work, parts, id, String(ctx.params.step), String(typed[field.name]))
+        }),
+    })
+}
+
+/** @throws Refusal not-found */
+async function stepIn({db}: Parts, {docket}: Dossier, id: string | undefined) {
+  const step = await stepById(db, id ?? '')
+  if (step?.docketId !== docket.id) throw notFound()
+  return step
+}
+
+/** A paper for decision knows only its step. */
+async function leadToDocket(ctx: Ctx, {db}: Parts): Promise<void> {
+  const step = await stepById(db, String(ctx.params.step))
+  if (!step || !(await knownDocket(db, ctx.state.caller.ability, step.docketId))) throw notFound()
+  ctx.status = 303
+  ctx.redirect(`${docketAddress(step.docketId)}#step-${step.id}`)
+}
+
+async function showNewStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const kind = kindOf(String(ctx.params.kind))
+  if (!kind?.by) throw notFound()
+  const opened = await openDocket(ctx, parts, kind.by)
+  const [{accused = null, from}, t, {id}] = [queryOf(ctx), wordsFor(ctx), opened.docket]
+  const at = {...opened, who: whoOf(kind, opened, accused), today: parts.clock.today(), parts, db: parts.db}
+  // whoever came second still gets back what he typed
+  if (given.values === null && !whenOf(kind, at)) throw conflict('docket.problem.notNow')
+  const {fields, first} = await formOf(kind, at, t)
+  const earlier = from === undefined ? null : (await stepIn(parts, opened, from)).typed
+  const place = {
+    title: stepName(opened, kind.kind, at.who?.id ?? null, t),
+    above: docketCrumbs(opened.docket, t),
+    lead: t(`${kind.area}.${kind.kind}.lead`),
+    verb: t(kind.signed ? 'docket.propose' : 'docket.record'),
+    action: newStepAddress(id, kind.kind, at.who?.id),
+    back: docketAddress(id),
+  }
+  show(ctx, parts, 'form', formPage(place, fields, given, t, earlier ? JSON.parse(earlier) : first), given.status)
+}
+
+async function showChange(ctx: Ctx, parts: Parts, name: string, field: FieldDefinition, given: Given): Promise<void> {
+  const opened = await openDocket(ctx, parts, 'inquire')
+  const [step, t] = [await stepIn(parts, opened, ctx.params.step), wordsFor(ctx)]
+  const place = {
+    title: t(`docket.${name}.title`),
+    above: docketCrumbs(opened.docket, t),
+    lead: t(`docket.${name}.lead`, {step: stepName(opened, step.kind, step.accusedId, t), day: step.onDay}),
+    verb: t(`docket.${name}.title`),
+    action: `${stepAddress(step.docketId, step.id)}/${name}`,
+    back: docketAddress(step.docketId),
+  }
+  show(ctx, parts, 'form', formPage(place, [field], given, t), given.status)
+}
+
+async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+  const opened = await openDocket(ctx, parts)
+  const step = await stepIn(parts, opened, ctx.params.step)
+  if (step.paper === null) throw notFound()
+  const seen = {unitId: opened.docket.unitId, after: {step: step.kind}}
+  await recordSeen(parts, ctx.state.caller, async (work) => steps.tell(work, step, 'viewed', seen))
+  const since = step.state === 'withdrawn' ? [{text: wordsFor(ctx)('docket.paperWithdrawn'), href: null}] : []
+  await showIssued(ctx, parts, stepPaper, step.id, {since})
+}

@@ -1,0 +1,122 @@
+import type {ExecutionContext} from 'ava'
+import type {Details, StepName} from '../../src/integrity/docket/details.ts'
+import {beginDocket, type Entry} from '../../src/integrity/docket/docket.actions.ts'
+import {docketAddress, newStepAddress} from '../../src/integrity/docket/docket.ts'
+import {giveDuty} from '../../src/integrity/docket/guard.ts'
+import {lockDocket} from '../../src/integrity/docket/held.ts'
+import {atWork, writeStep} from '../../src/integrity/step/step-write.ts'
+import {postsHeldOn} from '../../src/personnel/index.ts'
+import type {OfficialRead} from '../../src/personnel/workbook/reading.ts'
+import type {Role} from '../../src/platform/access/actor.ts'
+import {inWork, type Work} from '../../src/platform/work.ts'
+import {type Answer, type Client, serve, testParts} from './app.ts'
+import {consoleCaller} from './console.ts'
+import {officialIn} from './officials.ts'
+import {person} from './people.ts'
+import {seededUnits} from './units.ts'
+
+type Fields = Record<string, string | string[]>
+
+/** An official with an account. */
+export type Colleague = Client & {name: string; officialId: string; accountId: string}
+
+/** The fields at which a form that was sent as JSON was refused. */
+export const refusedAt = (answer: Answer): string[] => Object.keys(answer.json().error?.fields ?? {})
+
+/** A province with those who keep and sign dockets, and an official of the treasury to accuse. */
+export async function docketOffice(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {named} = await seededUnits(parts)
+  const [province, treasury] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
+  const nobody = await serve(t, parts)
+  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(parts, await consoleCaller(parts), act)
+
+  async function colleague(called: string, roles: Role[] = [], more: Partial<OfficialRead> = {}): Promise<Colleague> {
+    const [firstName = '', surname = ''] = called.split(' ')
+    const officialId = await officialIn(parts, more.unitId ?? treasury, {firstName, surname, ...more})
+    const name = `นาย${called}`
+    const {cookie, accountId} = await person(parts, {roles, unitId: province, officialId, name})
+    return {...nobody.as(cookie), name, officialId, accountId}
+  }
+  const head = await colleague('หาญ ดูแลคน', ['hr-head'])
+  const officer = await colleague('อุทัย รับเรื่อง', ['hr-officer'])
+  const chief = await colleague('ชาติ สำนักดี', ['head-of-office'])
+  const governor = await colleague('เกรียง เมืองมั่น', ['governor'])
+  const accused = await colleague('จำเลย สมมุติ')
+
+  /** Begins a docket without its form, in the charge of the officer. */
+  async function docket(entry: Partial<Entry> = {}, against: Pick<Colleague, 'officialId'>[] = [accused]) {
+    const ids = against.map(({officialId}) => officialId)
+    const {docket, accused: rows} = await bySystem(async (work) => {
+      const usual = {kind: 'complaint', channel: 'letter', category: 'corruption', anonymous: 0} as const
+      const written = {title: 'เรียกรับเงินจากผู้รับจ้าง', what: 'ขอเงินก่อนเบิกจ่าย', receivedOn: '2026-10-01'}
+      const people = await postsHeldOn(work.db, ids, work.today)
+      const begun = await beginDocket(work, {unitId: province, ...usual, ...written, ...entry}, {accused: people})
+      await giveDuty(work, begun, {name: officer.name, officialId: officer.officialId}, 'officer')
+      return begun
+    })
+    const {id, reference} = docket
+    const [address, accusedIds] = [
+      docketAddress(id),
+      ids.map((of) => rows.find((row) => row.officialId === of)?.id ?? ''),
+    ]
+    const page = async (who: Client = head) => (await who.getJson(address)).json()
+
+    /** Writes a step as done, without its form and without what follows from it. */
+    const put = <K extends StepName>(kind: K, details: Details[K], onDay?: string, accusedId: string | null = null) =>
+      bySystem(async (work) => {
+        const at = atWork(work, parts, await lockDocket(work, id), accusedId)
+        return (await writeStep(work, at, {kind, details, ...(onDay && {onDay})} as never)).id
+      })
+
+    /** Sends the form of a step as JSON; the day is today unless it is given. */
+    const send = (kind: StepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
+      who.postJson(newStepAddress(id, kind, accusedId), {onDay: parts.clock.today(), ...fields})
+
+    /** Signs the paper that waits in the docket. @returns the answer to the last signature */
+    async function sign(by: Client[] = [chief, governor], fields: Fields = {}): Promise<Answer> {
+      const {decisionId} = await parts.db
+        .selectFrom('docketStep')
+        .select('decisionId')
+        .where('docketId', '=', id)
+        .where('state', '=', 'proposed')
+        .executeTakeFirstOrThrow()
+      const answers = []
+      for (const who of by) {
+        const row = await parts.db
+          .selectFrom('decision')
+          .selectAll()
+          .where('id', '=', decisionId)
+          .executeTakeFirstOrThrow()
+        const outcome = who === by.at(-1) ? {outcome: 'approve', ...fields} : {outcome: 'agree'}
+        answers.push(await who.postJson(`/decisions/${decisionId}/signature`, {...outcome, version: row.version}))
+      }
+      return answers.at(-1) as Answer
+    }
+
+    /** Takes a step through its form, and has it signed if it needs that. */
+    async function take(...sent: Parameters<typeof send>): Promise<void> {
+      const answer = await send(...sent)
+      t.true(answer.status < 300, `${sent[0]}: ${answer.text}`)
+      if (!(await page()).waiting.some(({kind}: {kind: string}) => kind === sent[0])) return
+      const signed = await sign()
+      t.true(signed.status < 300, `${sent[0]}: ${signed.text}`)
+    }
+    return {id, reference, address, accusedIds, page, put, send, sign, take}
+  }
+  return {
+    parts,
+    named,
+    province,
+    treasury,
+    nobody,
+    bySystem,
+    colleague,
+    head,
+    officer,
+    chief,
+    governor,
+    accused,
+    docket,
+  }
+}
