@@ -54,12 +54,22 @@ export type Details = {
 
   'fact-finding-ordered': {members: Member[]}
   'fact-finding-reported': {grounds: boolean}
-  'inquiry-ordered': {accusedIds: string[]; serious: boolean; members: Member[]; chairBelowAccused: boolean}
+  'inquiry-ordered': {
+    accusedIds: string[]
+    serious: boolean
+    members: Member[]
+    chairBelowAccused: boolean
+    /** The smallest committee that the law allowed on its day; without it, all who were appointed are needed. */
+    fewest?: number
+    /** What he is accused of, in the words of the order, which he may read. */
+    matter?: string
+  }
   'members-changed': {members: Member[]; chairBelowAccused: boolean}
   'chair-informed': Nothing
   /** The step's day is that of handing over or posting; `knownOn` is when he counts as knowing. */
   'order-served': {way: Service; knownOn: Day}
-  objection: {memberKey: string; ground: string}
+  /** `decideBy`: the last day for the decision; on the next the member is out. */
+  objection: {memberKey: string; ground: string; decideBy: Day; late?: boolean}
   'objection-answered': {objectionStepId: string}
   'objection-decided': {objectionStepId: string; upheld: boolean}
   'member-out': {memberKey: string; why: 'undecided' | 'kin' | 'left' | 'other'; objectionStepId: string | null}
