@@ -19,6 +19,7 @@ export const atWork = (work: Work, parts: Parts, dossier: Dossier, accusedId: st
   today: work.today,
   parts,
   db: work.db,
+  ability: work.ability,
 })
 
 export const nextPlace = ({steps}: Dossier): number => (steps.at(-1)?.place ?? 0) + 1

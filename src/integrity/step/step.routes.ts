@@ -80,7 +80,8 @@ async function showNewStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   if (!kind?.by) throw notFound()
   const opened = await openDocket(ctx, parts, kind.by)
   const [{accused = null, from}, t, {id}] = [queryOf(ctx), wordsFor(ctx), opened.docket]
-  const at = {...opened, who: whoOf(kind, opened, accused), today: parts.clock.today(), parts, db: parts.db}
+  const {ability} = ctx.state.caller
+  const at = {...opened, who: whoOf(kind, opened, accused), today: parts.clock.today(), parts, db: parts.db, ability}
   // whoever came second still gets back what he typed
   if (given.values === null && !whenOf(kind, at)) throw conflict('docket.problem.notNow')
   const {fields, first} = await formOf(kind, at, t)

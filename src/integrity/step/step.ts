@@ -1,4 +1,5 @@
 // A kind of step says when it can be taken, what its form asks, which paper it makes and what follows from it.
+import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {PaperDocument} from '../../platform/decision/index.ts'
 import type {Message, Problem} from '../../platform/refusal.ts'
@@ -13,7 +14,7 @@ import type {Answers, Asks} from './ask.ts'
 
 /** A docket on a day, for one accused or as a whole. */
 export type Now = Dossier & {who: AccusedTable | null; today: Day}
-export type At = Now & {parts: Parts; db: Reader}
+export type At = Now & {parts: Parts; db: Reader; ability: Ability}
 
 /** A step that is being taken. The day of one that needs a signature is today until it is signed. */
 export type Draft<K extends StepName = StepName> = Pick<Step<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>
