@@ -50,7 +50,8 @@ export async function docketOffice(t: ExecutionContext) {
     const {docket, accused: rows} = await bySystem(async (work) => {
       const usual = {kind: 'complaint', channel: 'letter', category: 'corruption', anonymous: 0} as const
       const written = {title: 'เรียกรับเงินจากผู้รับจ้าง', what: 'ขอเงินก่อนเบิกจ่าย', receivedOn: '2026-10-01'}
-      const people = await postsHeldOn(work.db, ids, work.today)
+      const held = await postsHeldOn(work.db, ids, work.today)
+      const people = held.map((who) => ({...who, administration: who.administration ?? 'provincial'}))
       const begun = await beginDocket(work, {unitId: province, ...usual, ...written, ...entry}, {accused: people})
       await giveDuty(work, begun, {name: officer.name, officialId: officer.officialId}, 'officer')
       return begun
