@@ -259,8 +259,10 @@ inLibreOffice('each opens in LibreOffice, and its text is the text of the print 
   for (const place of places) files.push((await wordOf(place)).bytes)
   const printed = pagesOf(files)
   for (const [at, {address, reader}] of places.entries()) {
-    const {text} = await as(reader).get(address)
-    t.is(joined(printed[at] ?? [], headsOf(text), solid(words(text))), solid(words(text)), address)
+    const {text: page} = await as(reader).get(address)
+    const text = page.replace(/<p class="secrecy".*?<\/p>/g, '')
+    const pages = (printed[at] ?? []).map((each) => (text === page ? each : each.replace(/^ลับ\S*\n/gm, '')))
+    t.is(joined(pages, headsOf(text), solid(words(text))), solid(words(text)), address)
   }
 })
 

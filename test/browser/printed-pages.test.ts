@@ -28,3 +28,14 @@ onPaper('no printed page is blank or bears only a signature, and no number is br
   const thai = thaiDigits(numberedPaper)
   t.deepEqual(numbersIn((await printed(page, thai)).join('\n')), numbersIn(thai.replace(/<[^>]*>/g, ' ')))
 })
+
+onPaper('a secret paper bears its mark at the top and bottom of every page', async (t) => {
+  const page = await house().as('chief-auditor')
+  await page.goto('/audit/risk/print')
+  for (const mark of ['ลับ', 'ลับมาก']) {
+    const marked = `<p class="secrecy" data-label="${mark}"><strong>${mark}</strong></p>`
+    const pages = await printed(page, marked + '<p class="paper-text">ข้อความ</p>'.repeat(60) + marked)
+    t.true(pages.length > 2)
+    for (const text of pages) t.deepEqual(text.match(/ลับ\S*/g), [mark, mark])
+  }
+})

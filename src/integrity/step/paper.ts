@@ -7,7 +7,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {docketById, stepById} from '../docket/docket.store.ts'
 import {docketAddress} from '../docket/docket.ts'
 import type {Said} from '../docket/dossier.ts'
-import type {AccusedTable} from '../docket/tables.ts'
+import type {AccusedTable, StepTable} from '../docket/tables.ts'
 import type {StepPaper} from './step.ts'
 
 /** Official papers are in Thai for every reader. */
@@ -36,28 +36,53 @@ export const inWords = (said: Said, t: Translate) =>
 /** With the name of the office as it was then. */
 export type KeptPaper = StepPaper & {office: string}
 
-const pen = `(${' '.repeat(46)})`
+const dots = (count: number) => '.'.repeat(count)
+
+type Signer = {above: string; lines: string[]}
+
+/** A memorandum to somebody who decides is signed by its writer, and by him beneath. */
+const decides = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
+
+/** Who signs, in rows: those of a committee two beside each other. */
+function signaturesOf(step: StepTable, {form, to = '', signers = [], office}: KeptPaper) {
+  const isSubmitted = step.typed !== null
+  const pen = [`(${' '.repeat(46)})`, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
+  const lines = step.signature === null ? pen : (JSON.parse(step.signature) as string[])
+  const alone = (above: string, lines: string[]) => ({beside: false, signers: [{above, lines}]})
+  const above = form === 'letter' ? 'ขอแสดงความนับถือ' : ''
+  const named: Signer[] = signers.map((lines) => ({above, lines}))
+  const rows = [...Map.groupBy(named, (_, at) => Math.floor(at / 2)).values()]
+  const others = rows.map((row) => ({beside: row.length > 1, signers: row}))
+  if (!isSubmitted) return others.length > 0 ? others : [alone(above, lines)]
+  if (form !== 'memo' || !decides.test(to)) return [alone(above, lines), ...others]
+  const writer = {above: '', lines: [`(${step.recordedByName})`, 'ผู้เสนอ']}
+  return [{beside: false, signers: [writer]}, alone(step.signature === null ? '' : 'เห็นชอบตามที่เสนอ', lines), ...others]
+}
+
+const provinceOf = (office: string) => office.replace(/^สำนักงาน/, '')
 
 async function draw(db: Reader, stepId: string) {
   const step = await stepById(db, stepId)
   if (!step?.paper) return null
-  const {form, title, to = '', signers = [], office, ...document} = JSON.parse(step.paper) as KeptPaper
-  const signature = step.signature === null ? [] : [JSON.parse(step.signature) as string[]]
-  const lines = [...signature, ...signers]
+  const paper = JSON.parse(step.paper) as KeptPaper
+  const {form, title, to = '', refers = null, enclosed = null, office, opening, blocks, closing} = paper
+  const draft = step.state === 'proposed' || step.state === 'returned'
   const model = {
     title,
     crumbs: [],
     back: docketAddress(step.docketId),
     is: {order: form === 'order', letter: form === 'letter', memo: form === 'memo', record: form === 'record'},
-    draft: step.state === 'proposed' || step.state === 'returned',
+    draft,
     reference: (await docketById(db, step.docketId)).reference,
     from: office,
-    province: office.replace(/^สำนักงาน/, ''),
+    province: provinceOf(office),
     to,
+    refers,
+    enclosed,
     letter: step.letter,
-    date: longDay(step.onDay),
-    document: shownDocument(document),
-    signers: lines.length > 0 ? lines : [[pen]],
+    date: draft ? dots(40) : longDay(step.onDay),
+    document: shownDocument({opening, blocks, closing}),
+    signatures: signaturesOf(step, paper),
   }
   return {model, named: []}
 }

@@ -40,6 +40,7 @@ export const proposedStep: PaperKind = {
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
     return {unitId, unitName: office, title: marked, amount: null, document: {opening, blocks, closing}}
   },
+  secrecy: 'ลับ',
   printed: stepPaper,
   ended,
 }

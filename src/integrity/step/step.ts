@@ -24,6 +24,9 @@ export type StepPaper = PaperDocument & {
   form: 'order' | 'letter' | 'memo' | 'record'
   title: string
   to?: string
+  /** อ้างถึง and สิ่งที่ส่งมาด้วย of a letter. */
+  refers?: string
+  enclosed?: string
   signers?: string[][]
 }
 

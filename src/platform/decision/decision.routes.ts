@@ -192,5 +192,6 @@ async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
     from: kept?.letterhead ?? (await letterheadOf(parts, parts.db, unitId, proposedOn)),
     origin: parts.config.publicUrl ?? ctx.origin,
   })
-  await showDocument(ctx, parts, 'decision/paper/print', model, await sinceDecided(ctx, parts, decision))
+  const secrecy = (await paperKinds(parts.slices)).get(decision.matter)?.secrecy ?? null
+  await showDocument(ctx, parts, 'decision/paper/print', {...model, secrecy}, await sinceDecided(ctx, parts, decision))
 }

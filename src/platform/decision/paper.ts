@@ -100,6 +100,8 @@ export type PaperKind = {
    * record.
    */
   draw(db: Reader, subjectId: string, names?: Paper['names']): Promise<Paper | null>
+  /** The mark at the top and bottom of each page that is printed of it: ลับ. */
+  secrecy?: string
   /** Its print page, which is kept when the paper is approved or noted. */
   printed?: PaperForm
   /** What has changed in the record since the paper was approved or noted. It stands beside the paper. */

@@ -28,6 +28,8 @@ export const paperElements: Readonly<Record<string, readonly string[]>> = {
     'letter-date',
     'sign-off',
     'sign-sample',
+    'sign-foot',
+    'secrecy',
     'slip-choices',
     'slip-blank',
     'slip-how',

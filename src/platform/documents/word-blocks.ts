@@ -20,9 +20,9 @@ const line = (paragraph: IParagraphOptions): Block => ({paragraph})
 export const blocksOf = (nodes: readonly PaperElement[], place: Place): Block[] =>
   nodes.flatMap((node, at) => (isClosing(node, nodes[at + 1]) ? clinging(blockOf(node, place)) : blockOf(node, place)))
 
-/** Signatures, and the mark of secrecy under the last words. `sheet.css` names the same for the browser. */
+/** Signatures, and what stands under them. `sheet.css` names the same for the browser. */
 const isClosing = (node: PaperElement, next: PaperElement | undefined): boolean =>
-  ['sign-line', 'sign-lines', 'slip-reference'].some((name) => hasClass(node, name)) ||
+  ['sign-line', 'sign-lines', 'sign-foot', 'slip-reference'].some((name) => hasClass(node, name)) ||
   (hasClass(node, 'sign-sample') && (!next || hasClass(next, 'page-break')))
 
 function blockOf(node: PaperElement, place: Place): Block[] {
@@ -116,6 +116,8 @@ function paragraphOf(node: PaperElement, {width, manner, format = {}}: Place): B
     case 'sign-off':
     case 'slip-how':
       return paragraphs(node, manner, {...format, spacing: {after: format.alignment ? 0 : gap / 2}})
+    case 'sign-foot':
+      return paragraphs(node, {...manner, size: sizes.table}, {keepLines: true})
     case 'slip-choices':
       return paragraphs(node, manner, {...together, spacing: {after: gap / 2}})
     case 'paper-text':
