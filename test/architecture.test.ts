@@ -203,7 +203,7 @@ test('the project speaks of itself alone', (t) => {
 })
 
 /** The examples in the guides: what such files would say. */
-const notWritten = /complaint-answered-in-15-days|[/-]lesson/
+const notWritten = /request-answered|[/-]lesson/
 
 test('every file that a document names is there', (t) => {
   const documents = ['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...globSync('docs/**/*.md')]

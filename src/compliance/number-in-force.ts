@@ -1,5 +1,5 @@
 import type {Reader} from '../platform/db/database.ts'
-import {periodsOf} from '../platform/rules/periods.ts'
+import {type Period, periodsOf} from '../platform/rules/periods.ts'
 import type {LawNumbers, Parts, Slice} from '../platform/slice.ts'
 import type {Day} from '../platform/thai/day.ts'
 import {addresses} from './addresses.ts'
@@ -27,10 +27,12 @@ export async function numbersInForce(
   db: Reader,
 ): Promise<(of: NumberOf, day: Day) => number | null> {
   const own = await officeParameters(db)
+  const known = new Map<string, Period[]>()
   return ({rule: id, name}, day) => {
     const rule = catalogueOf(parts).rules.get(id)
     if (!rule) return null
-    const periods = periodsOf(rule, own)
+    const periods = known.get(id) ?? periodsOf(rule, own)
+    known.set(id, periods)
     const period = periods.findLast(({from}) => from <= day) ?? periods[0]
     const value = period?.parameters[name]
     return typeof value === 'number' ? value : null

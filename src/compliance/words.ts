@@ -9,7 +9,7 @@ import {
 } from '../platform/rules/condition.ts'
 import type {Reason} from '../platform/rules/evaluation.ts'
 import type {Parameters, Rule} from '../platform/rules/rule.ts'
-import {inWords} from '../platform/rules/sentence.ts'
+import {hole, inWords} from '../platform/rules/sentence.ts'
 import {type Fact, factOf, type Known} from '../platform/rules/subject.ts'
 
 /** What is needed to put conditions into words; the numbers are those in force where they are shown. */
@@ -60,6 +60,8 @@ export function referenceInWords({fact, params}: Reference, wording: Wording): s
   if (fact === 'dayBefore') return t('compliance.term.dayBefore', {day: argumentInWords(params?.day ?? '', wording)})
   const said = (name: string) => argumentInWords(params?.[name] ?? '', wording)
   const number = (name: string) => numberInWords(String(params?.[name]), wording)
+  const own = wording.rule.versions[0]?.terms[fact]?.words?.[wording.lang]
+  if (own) return own.replace(hole, (_, name) => (String(params?.[name]) in wording.parameters ? number : said)(name))
   if (fact === 'asked') return parameterLabel(String(params?.number), t)
   if (fact === 'countOf') return t('compliance.term.countOf', {of: said('of')})
   if (fact === 'shareOf')

@@ -40,7 +40,8 @@ export function readCatalogue(texts: readonly RuleText[], subjects: readonly Sub
     reportOn(path, problems)('', 'casesWithoutRule')
   }
   if (problems.length > 0) throw new CatalogueError(problems)
-  return {rules: new Map(rules.map((rule) => [rule!.id, rule!])), subjects: named}
+  const inOrder = rules.toSorted((one, other) => (one!.id < other!.id ? -1 : 1))
+  return {rules: new Map(inOrder.map((rule) => [rule!.id, rule!])), subjects: named}
 }
 
 function ruleAt(

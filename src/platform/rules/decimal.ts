@@ -1,4 +1,4 @@
-// Adds decimals without floating-point errors, for money, weights and percentages.
+// Calculates with decimals without floating-point errors, for money, weights and percentages.
 
 /** A decimal number: `units` divided by ten to the power of `scale`. */
 type Decimal = {units: bigint; scale: number}
@@ -9,6 +9,12 @@ export function sumOf(numbers: readonly number[]): number {
   const scale = Math.max(0, ...decimals.map((decimal) => decimal.scale))
   const units = decimals.reduce((sum, decimal) => sum + scaled(decimal, scale), 0n)
   return Number(`${units}e-${scale}`)
+}
+
+/** A percentage of an amount, less what does not fill a whole `step`: 4 % of 28,455 in steps of 10 are 1,130. */
+export function percentRoundedDown(amount: number, percent: number, step: number): number {
+  const [whole, part] = [decimalOf(amount), decimalOf(percent)]
+  return Number((whole.units * part.units) / (BigInt(step) * 10n ** BigInt(whole.scale + part.scale + 2))) * step
 }
 
 /** The shortest decimal that stands for a number: 4.48 is 448 hundredths. */

@@ -64,7 +64,7 @@ const problem = (field: string, key: string, values: Record<string, string | num
 })
 
 function standing(fact: Fact, value: Value, asOf: Day): Value {
-  if (value === undefined) return fact.type === 'text' ? fact.absent : undefined
+  if (value === undefined) return 'absent' in fact ? fact.absent : undefined
   if (fact.type === 'date') return value !== null && !fact.plan && (value as Day) > asOf ? null : value
   return fact.type === 'text' && fact.none && typeof value === 'string' && value.trim() === '' ? null : value
 }

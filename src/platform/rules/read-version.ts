@@ -3,7 +3,15 @@ import type {Report} from './catalogue-problem.ts'
 import type {Argument, Condition, Step} from './condition.ts'
 import {fingerprintOf} from './fingerprint.ts'
 import {readRoot} from './read-condition.ts'
-import {fail, isObject, readReference, type Scope, typeOfParameter, unknownName} from './read-reference.ts'
+import {
+  fail,
+  isObject,
+  readParameter,
+  readReference,
+  type Scope,
+  typeOfParameter,
+  unknownName,
+} from './read-reference.ts'
 import type {Parameters, RuleFile, Version} from './rule.ts'
 import {factOf, type Subject} from './subject.ts'
 import {builtInTerms} from './terms.ts'
@@ -29,6 +37,8 @@ export function readMeaning(
   const tooLateWhen = optionalRoot(raw.tooLateWhen, `${property}.tooLateWhen`, scope)
   const dueOn = readSteps(raw.dueOn, `${property}.dueOn`, scope)
   const nextOn = readSteps(raw.nextOn, `${property}.nextOn`, scope)
+  for (const [place, name] of (Array.isArray(raw.alsoUsed) ? raw.alsoUsed : []).entries())
+    readParameter(name, 'number', `${property}.alsoUsed[${place}]`, scope)
   for (const name of scope.parameters.keys())
     if (!scope.used.has(name)) report(`${property}.parameters.${name}`, 'unusedParameter', {name})
   if (onDay === undefined || applies === noCondition || requires === noCondition || tooLateWhen === noCondition)

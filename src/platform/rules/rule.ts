@@ -13,6 +13,7 @@ export const authorities = [
   'public-sector-development',
   'data-protection',
   'internal-auditors',
+  'anti-corruption',
 ] as const
 /** How certain it is what the law says. `recalled` and `doubtful` are shown wherever the result appears. */
 export const certainties = ['confirmed', 'confirmed-sister', 'recalled', 'doubtful'] as const
@@ -46,6 +47,7 @@ const versionSchema = z.strictObject({
     .record(z.string(), z.union([z.number(), text, z.array(text).min(1, 'rules.load.emptyList')]))
     .default({}),
   settings: z.array(text).default([]),
+  alsoUsed: z.array(text).optional(),
   applies: z.unknown().optional(),
   requires: z.unknown().refine((value) => value !== undefined, 'rules.load.missing'),
   tooLateWhen: z.unknown().optional(),

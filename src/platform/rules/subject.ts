@@ -18,10 +18,10 @@ export type Facts = Record<string, Value>
 type Kind =
   /** `plan`: the day is a plan, so it counts although it lies ahead. Any other day in the future has not happened. */
   | {type: 'date'; plan?: true}
-  /** A count: never negative, nor higher than the count named by `atMost`. */
-  | {type: 'int'; atMost?: string}
+  /** A count: never negative, nor higher than the count named by `atMost`. `absent`: as of a text. */
+  | {type: 'int'; atMost?: string; absent?: number}
   | {type: 'number'}
-  | {type: 'flag'}
+  | {type: 'flag'; absent?: boolean}
   /**
    * `values`: the only allowed ones. `none`: null or blank is a value and means 'none'. `absent`: the value of a
    * missing fact.
@@ -41,12 +41,13 @@ export type TermParam = {from: 'fact' | 'facts' | 'parameter'; type: FactType; o
 /**
  * `compute` is given arguments of the declared types, none of them null, and only those in the file. It returns
  * undefined when the answer cannot be known (no holiday table). `exactlyOne` names arguments of which exactly one must
- * be given.
+ * be given. `words` say it on the page of a rule, with its arguments as `{{names}}`.
  */
 export type Term = {
   gives: FactType
   params: Record<string, TermParam>
   exactlyOne?: readonly string[]
+  words?: Words
   compute(given: Arguments, calendar: Calendar): Value
 }
 

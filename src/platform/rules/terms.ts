@@ -1,6 +1,6 @@
 // Values that conditions can compute: a later day, the day before, a sum. A slice adds its own to its subject.
 import {addDays, addMonths, addYears, type Day} from '../thai/day.ts'
-import {addWorkingDays} from '../thai/deadline.ts'
+import {addWorkingDays, firstWorkingDay as rolled} from '../thai/deadline.ts'
 import {sumOf} from './decimal.ts'
 import type {Term} from './subject.ts'
 
@@ -42,4 +42,12 @@ const dayBefore: Term = {
   compute: ({day}) => addDays(day as Day, -1),
 }
 
-export const builtInTerms: Readonly<Record<string, Term>> = {later, dayBefore, sum}
+/** The last day of a person's duty, which moves from a holiday to the next working day (DY-03). */
+const firstWorkingDay: Term = {
+  gives: 'date',
+  params: {from: {from: 'fact', type: 'date'}},
+  words: {th: '{{from}} หรือวันทำการถัดไปหากตรงกับวันหยุด', en: '{{from}}, or the next working day if that is a holiday'},
+  compute: ({from}, calendar) => rolled(from as Day, calendar) ?? undefined,
+}
+
+export const builtInTerms: Readonly<Record<string, Term>> = {later, dayBefore, firstWorkingDay, sum}

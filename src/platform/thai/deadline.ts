@@ -1,5 +1,5 @@
 // Working days of government offices, counted as in section 64 of the Administrative Procedure Act.
-import {type Day, dayNumber, numberedDay, weekdayOfNumber, yearOf} from './day.ts'
+import {addDays, type Day, dayNumber, numberedDay, weekdayOfNumber, yearOf} from './day.ts'
 
 /**
  * The holidays of those years for which there is a table. `holiday` returns a holiday's name, or null for any other
@@ -42,3 +42,10 @@ export function addWorkingDays(day: Day, count: number, calendar: Calendar): Day
   }
   return numberedDay(reached)
 }
+
+/**
+ * The last day of a person's duty: the day itself or, when offices are closed on it, the next working day (s.64 para.
+ * 3). Null when a year on the way has no table.
+ */
+export const firstWorkingDay = (day: Day, calendar: Calendar): Day | null =>
+  addWorkingDays(addDays(day, -1), 1, calendar)
