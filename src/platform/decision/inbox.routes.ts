@@ -41,9 +41,10 @@ async function showList(ctx: Ctx, parts: Parts, name: ListName): Promise<void> {
 const askedIn: Partial<Record<ListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
 
 function rowsOf({db}: Parts, ctx: Ctx, name: ListName, accountId: string, after: string | null): Promise<ListedRow[]> {
-  if (name === 'proposed') return proposedBy(db, accountId, after)
-  if (name === 'signed') return signedBy(db, accountId, after)
-  return waiting(db, ctx.state.caller.ability, askedIn[name] ?? 'decide', after)
+  const {ability} = ctx.state.caller
+  if (name === 'proposed') return proposedBy(db, {accountId, ability}, after)
+  if (name === 'signed') return signedBy(db, {accountId, ability}, after)
+  return waiting(db, ability, askedIn[name] ?? 'decide', after)
 }
 
 /**

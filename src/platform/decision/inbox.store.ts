@@ -1,7 +1,7 @@
 // Lists of papers: waiting for the reader, proposed or signed by him; and their numbers, for the first page.
 import {type ExpressionBuilder, sql} from 'kysely'
 import type {Ability} from '../access/ability.ts'
-import {visible} from '../access/visible.ts'
+import {amongFew, visible} from '../access/visible.ts'
 import type {Database, Reader} from '../db/database.ts'
 import type {DecisionStepTable} from './tables.ts'
 
@@ -54,8 +54,13 @@ export async function countWaiting(db: Reader, ability: Ability, action: 'decide
   return Number(count)
 }
 
+type Asker = {accountId: string; ability: Ability}
+
+/** A slice may close a paper even to whoever proposed it. */
+const stillOpenTo = (ability: Ability) => amongFew(visible(ability, 'read', 'Decision', 'decision'))
+
 /** Papers proposed by the account, latest first, with their present step. */
-export const proposedBy = (db: Reader, accountId: string, after: string | null) =>
+export const proposedBy = (db: Reader, {accountId, ability}: Asker, after: string | null) =>
   db
     .selectFrom('decision')
     .leftJoin('decisionStep as step', (join) =>
@@ -63,6 +68,7 @@ export const proposedBy = (db: Reader, accountId: string, after: string | null) 
     )
     .select(listed)
     .where('decision.proposedBy', '=', accountId)
+    .where(stillOpenTo(ability))
     .$if(after !== null, (query) => query.where('decision.id', '<', after ?? ''))
     .orderBy('decision.id', 'desc')
     .limit(sql.lit(perPage + 1))
@@ -76,13 +82,14 @@ function signedBefore(where: ExpressionBuilder<Database & {step: DecisionStepTab
 }
 
 /** Steps signed by the account, latest first. */
-export const signedBy = (db: Reader, accountId: string, after: string | null) =>
+export const signedBy = (db: Reader, {accountId, ability}: Asker, after: string | null) =>
   db
     .selectFrom('decisionStep as step')
     .innerJoin('decision', 'decision.id', 'step.decisionId')
     .select(listed)
     .select(['step.id as stepId', 'step.outcome', 'step.signedOn', 'step.onPaper'])
     .where('step.signedBy', '=', accountId)
+    .where(amongFew(visible(ability, 'read', 'DecisionStep', 'step')))
     .$if(after !== null, (query) => query.where((where) => signedBefore(where, after ?? '')))
     .orderBy('step.recordedAt', 'desc')
     .orderBy('step.id', 'desc')
@@ -90,23 +97,25 @@ export const signedBy = (db: Reader, accountId: string, after: string | null) =>
     .execute()
 
 /** How many of the account's papers are not decided yet. */
-export async function countOnTheirWay(db: Reader, accountId: string): Promise<number> {
+export async function countOnTheirWay(db: Reader, {accountId, ability}: Asker): Promise<number> {
   const {count} = await db
     .selectFrom('decision')
     .select(({fn}) => fn.countAll<number>().as('count'))
     .where('proposedBy', '=', accountId)
     .where('state', '=', 'open')
+    .where(stillOpenTo(ability))
     .executeTakeFirstOrThrow()
   return Number(count)
 }
 
 /** How many of the account's papers were returned and not proposed again. */
-export async function countReturned(db: Reader, accountId: string): Promise<number> {
+export async function countReturned(db: Reader, {accountId, ability}: Asker): Promise<number> {
   const {count} = await db
     .selectFrom('decision')
     .select(({fn}) => fn.countAll<number>().as('count'))
     .where('proposedBy', '=', accountId)
     .where('state', '=', 'returned')
+    .where(stillOpenTo(ability))
     .where((where) =>
       where.not(
         where.exists(

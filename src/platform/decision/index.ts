@@ -39,8 +39,8 @@ const tiles: NonNullable<Slice['tiles']> = async ({db}, {ability, actor}) => {
   const [waiting, paper, returned, open] = await Promise.all([
     canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide') : 0,
     canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record') : 0,
-    accountId === null ? 0 : countReturned(db, accountId),
-    accountId === null ? 0 : countOnTheirWay(db, accountId),
+    accountId === null ? 0 : countReturned(db, {accountId, ability}),
+    accountId === null ? 0 : countOnTheirWay(db, {accountId, ability}),
   ])
   const tile = (name: string, count: number, href: string, tone: Tile['tone'] = 'due'): Tile[] =>
     count > 0 ? [{label: {key: `decision.tile.${name}`}, count, href, tone}] : []
