@@ -58,6 +58,7 @@ type Health = {
 }
 
 const mostTables = 8
+const countedBy = 1000
 
 export function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}: Health, t: Translate) {
   const title = t('health.title')
@@ -91,9 +92,11 @@ export function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, u
     jobs: jobs.map((job) => jobRow(job, t)),
     tables: size.tables
       .filter(({table}) => !/^(kysely|migration)_/.test(table))
-      .sort((a, b) => b.rows - a.rows)
+      // an exact number would tell of a single secret record
+      .map(({table, rows}) => ({table, rows: rows - (rows % countedBy)}))
+      .sort((a, b) => b.rows - a.rows || a.table.localeCompare(b.table))
       .slice(0, mostTables)
-      .map(({table, rows}) => ({table, rows: rows.toLocaleString('en')})),
+      .map(({table, rows}) => ({table, rows: `${rows === 0 ? '< ' : ''}${(rows || countedBy).toLocaleString('en')}`})),
   }
 }
 
