@@ -21,6 +21,7 @@ import {judgedResolution} from './resolution/resolution-judged.ts'
 import {committeeTies} from './ties.ts'
 
 export {namesTyped} from './agenda/agenda-item.ts'
+export {conflictsOf} from './agenda/recusal.ts'
 export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.ts'
 
 export const conflictsAmong = later(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)

@@ -1,6 +1,7 @@
 import type {Abilities, DefineAbilities} from '../platform/access/ability.ts'
+import type {Office} from '../platform/access/mandate.ts'
 import {desks, disciplineMatter, docketSubject} from './docket/docket.ts'
-import {barredPapers, dutiesHeld, keptPapers} from './ties.ts'
+import {barredPapers, dutiesHeld, keptPapers, lapsedDuties} from './ties.ts'
 
 /** `inquire`: the steps of a committee. `keep`: all others. `assign`: who works on it, and who may not know of it. */
 const ofDuty = {officer: ['read', 'inquire', 'keep'], investigator: ['read', 'inquire'], reader: ['read']}
@@ -18,17 +19,18 @@ export const abilities: DefineAbilities = (define) => {
   for (const desk of desks)
     allow(['read', 'inquire', 'keep', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
   allow('read', docketSubject, {unitId: {$in: commanded(define)}, state: {$ne: 'received'}})
+  const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(lapsedDuties)}}
   for (const duty of tied(dutiesHeld))
-    allow(ofDuty[duty as keyof typeof ofDuty], 'DocketDuty', {accountId, duty, endedOn: null})
+    allow(ofDuty[duty as keyof typeof ofDuty], 'DocketDuty', {accountId, duty, ...inForce})
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
   paperAbilities(define)
 }
 
-/** The provinces in which he has the governor's power over discipline. A delegation of all matters does not give it. */
-const commanded = ({provinces, mandates}: Abilities): string[] => [
-  ...provinces('governor'),
+/** The provinces in which he has an office's power over discipline. A delegation of all matters does not give it. */
+const commanded = ({provinces, mandates}: Abilities, of: Office = 'governor'): string[] => [
+  ...provinces(of),
   ...mandates().flatMap(({mandate: {office, kind, matters}, provinces}) =>
-    office === 'governor' && (matters?.includes(disciplineMatter) ?? kind !== 'delegated') ? provinces : [],
+    office === of && (matters?.includes(disciplineMatter) ?? kind !== 'delegated') ? provinces : [],
   ),
 ]
 
@@ -37,11 +39,12 @@ function paperAbilities(define: Abilities): void {
   const {actor, allow, forbid, has, tied} = define
   const [matter, kept, barred] = [disciplineMatter, tied(keptPapers), tied(barredPapers)]
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: kept}})
+  allow('recall', 'Decision', {id: {$in: kept}})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: kept}})
-  if (actor.mandates.length > 0 && commanded(define).length === 0) {
-    forbid('decide', 'DecisionStep', {matter, office: 'governor'})
-    const others = {decisionId: {$nin: kept}, signedBy: {$ne: actor.accountId}}
-    forbid('read', 'DecisionStep', {matter, office: 'governor', ...others})
+  for (const office of new Set(actor.mandates.map((mandate) => mandate.office))) {
+    if (commanded(define, office).length > 0) continue
+    forbid('decide', 'DecisionStep', {matter, office})
+    forbid('read', 'DecisionStep', {matter, office, decisionId: {$nin: kept}, signedBy: {$ne: actor.accountId}})
   }
   if (barred.length === 0) return
   forbid(['read', 'decide', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: barred}})

@@ -1,9 +1,14 @@
 // Complaints against officials, and discipline.
+import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
+import {tilesOf} from '../platform/tiles.ts'
 import {abilities} from './abilities.ts'
 import {docketRecords} from './docket/docket.store.ts'
-import {disciplineMatter} from './docket/docket.ts'
+import {complaintsAddress, disciplineMatter} from './docket/docket.ts'
+import {admissionTiles} from './docket/people/people.tiles.ts'
+import {hasLists} from './docket/tabs.ts'
 import {judgedDockets} from './judged/judged.ts'
+import {ownTiles} from './own/own.tiles.ts'
 import {integrityTies} from './ties.ts'
 
 export const integrity: Slice = {
@@ -13,6 +18,23 @@ export const integrity: Slice = {
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
   records: {...docketRecords},
   judged: judgedDockets,
+  nav: [
+    {
+      label: 'dockets.nav',
+      href: complaintsAddress,
+      icon: 'lock',
+      under: ['/integrity'],
+      shows: (ability, actor) => actor.kind === 'account' && hasLists(ability),
+    },
+  ],
+  tiles: tilesOf(admissionTiles, ownTiles),
+  listeners: [
+    {
+      hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily'],
+      listen: later(async () => (await import('./docket/watch/watch.ts')).followChanges),
+    },
+  ],
+  jobs: {'integrity.guard': later(async () => (await import('./docket/watch/watch.ts')).guardAll)},
   papers: {[disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep},
   sends: async () => [(await import('./step/paper.ts')).stepPaper],
 }

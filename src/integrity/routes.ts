@@ -1,8 +1,14 @@
 import type {DefinePages} from '../platform/slice.ts'
 import {docketRoutes} from './docket/docket.routes.ts'
+import {listRoutes} from './docket/list/list.routes.ts'
+import {peopleRoutes} from './docket/people/people.routes.ts'
+import {ownRoutes} from './own/own.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
 export const routes: DefinePages = (router, parts) => {
+  listRoutes(router, parts)
   docketRoutes(router, parts)
+  peopleRoutes(router, parts)
+  ownRoutes(router, parts)
   stepRoutes(router, parts)
 }

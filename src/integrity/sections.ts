@@ -1,5 +1,6 @@
 // What stands on the page of a docket beside the complaint and its steps.
 import type {Sections} from './docket/docket.page.ts'
+import {peopleSection} from './docket/people/people.page.ts'
 import type {Reading, Section} from './docket/section.ts'
 
 /** Above what is next. */
@@ -8,7 +9,7 @@ const top: Section[] = []
 /** Between what is next and the complaint. */
 const main: Section[] = []
 
-const aside: Section[] = []
+const aside: Section[] = [peopleSection]
 
 export async function sectionsOf(reading: Reading): Promise<Sections> {
   const shown = async (sections: Section[]) =>

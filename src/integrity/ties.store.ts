@@ -1,41 +1,49 @@
-import {sql} from 'kysely'
+import {type ExpressionBuilder, sql} from 'kysely'
 import type {Actor} from '../platform/access/actor.ts'
-import type {Reader} from '../platform/db/database.ts'
+import type {Database, Reader} from '../platform/db/database.ts'
+import type {Day} from '../platform/thai/day.ts'
 import {desks} from './docket/docket.ts'
 
 /** In one query, as every ability asks it. */
-export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor) {
-  const own = db.selectFrom('docketDuty').where('accountId', '=', accountId).where('endedOn', 'is', null)
+export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor, day: Day) {
+  const his = db.selectFrom('docketDuty').where('accountId', '=', accountId).where('endedOn', 'is', null)
+  const own = his
+    .where('restedOn', 'is', null)
+    .where((where) => where.or([where('untilOn', 'is', null), where('untilOn', '>=', day)]))
   const held = desks.filter((desk) => grants.some(({role}) => role === desk))
   const tie = (name: string) => sql.lit(name).as('tie')
-  const papers = db.selectFrom('docketStep').where('docketStep.decisionId', 'is not', null)
-  const id = sql<string>`docket_step.decision_id`.as('id')
-  const kept = papers
-    .innerJoin('docket', 'docket.id', 'docketStep.docketId')
+  const keeps = (where: ExpressionBuilder<Database, 'docket'>) =>
+    where.or([
+      ...held.map((desk) => where(sql`coalesce(docket.desk, '')`, '=', desk)),
+      where('docket.id', 'in', own.select('docketId').where('duty', '=', 'officer')),
+    ])
+  const steps = db.selectFrom('docketStep').innerJoin('docket', 'docket.id', 'docketStep.docketId')
+  const kept = steps
     .where('docketStep.state', '=', 'proposed')
-    .where((where) =>
-      where.or([
-        ...held.map((desk) => where('docket.desk', '=', desk)),
-        where('docket.id', 'in', own.select('docketId').where('duty', '=', 'officer')),
-      ]),
-    )
-    .select([tie('kept'), id])
+    .where('docketStep.decisionId', 'is not', null)
+    .where(keeps)
+    .select([tie('kept'), sql<string>`docket_step.decision_id`.as('id')])
   // by the papers themselves: one that is being proposed is not yet known to its step
-  const barred = db
-    .selectFrom('docketBar')
-    .innerJoin('docketStep', 'docketStep.docketId', 'docketBar.docketId')
+  const papers = steps
     .innerJoin('decision', (on) =>
       on.on('decision.subject', '=', 'DocketStep').onRef('decision.subjectId', '=', 'docketStep.id'),
     )
-    .where('docketBar.liftedReason', 'is', null)
-    .where((where) =>
-      where.or([where('docketBar.accountId', '=', accountId), where('docketBar.officialId', '=', officialId)]),
-    )
     .select([tie('barred'), 'decision.id'])
+  const bars = db
+    .selectFrom('docketBar')
+    .select('docketId')
+    .where('liftedReason', 'is', null)
+    .where((where) => where.or([where('accountId', '=', accountId), where('officialId', '=', officialId)]))
   const rows = await kept
-    .union(barred)
+    .union(papers.where('docket.id', 'in', bars))
+    .union(
+      papers
+        .where('decision.proposedBy', '=', accountId)
+        .where((where) => where.not(where.or([keeps(where), where('docket.id', 'in', own.select('docketId'))]))),
+    )
     .union(own.select([tie('duties'), sql<string>`duty`.as('id')]))
+    .union(his.where('untilOn', '<', day).select([tie('lapsed'), 'id']))
     .execute()
   const of = (name: string) => rows.flatMap((row) => (row.tie === name ? [row.id] : []))
-  return {duties: of('duties'), kept: of('kept'), barred: of('barred')}
+  return {duties: of('duties'), lapsed: of('lapsed'), kept: of('kept'), barred: of('barred')}
 }

@@ -4,12 +4,17 @@ import {tiesOf} from './ties.store.ts'
 
 /** The kinds of duty that he has in any docket. */
 export const dutiesHeld = 'integrity.duties'
-/** Papers for decision: those under way in dockets that he keeps, and all of the dockets that are closed to him. */
+/** His duties whose last day has passed, until the nightly job ends them. */
+export const lapsedDuties = 'integrity.lapsed-duties'
+/**
+ * Papers for decision: those under way in dockets that he keeps; all of the dockets that are closed to him, with those
+ * that he proposed in a docket that is no longer his.
+ */
 export const keptPapers = 'integrity.kept-papers'
 export const barredPapers = 'integrity.barred-papers'
 
-export const integrityTies: TiesOf = async (db, actor): Promise<Record<string, string[]>> => {
+export const integrityTies: TiesOf = async (db, actor, day): Promise<Record<string, string[]>> => {
   if (actor.kind !== 'account') return {}
-  const {duties, kept, barred} = await tiesOf(db, actor)
-  return {[dutiesHeld]: duties, [keptPapers]: kept, [barredPapers]: barred}
+  const {duties, lapsed, kept, barred} = await tiesOf(db, actor, day)
+  return {[dutiesHeld]: duties, [lapsedDuties]: lapsed, [keptPapers]: kept, [barredPapers]: barred}
 }

@@ -4,7 +4,7 @@ import {beginDocket, type Entry} from '../../src/integrity/docket/docket.actions
 import {docketAddress, newStepAddress} from '../../src/integrity/docket/docket.ts'
 import {giveDuty} from '../../src/integrity/docket/guard.ts'
 import {lockDocket} from '../../src/integrity/docket/held.ts'
-import {atWork, writeStep} from '../../src/integrity/step/step-write.ts'
+import {atWork, type NewStep, writeStep} from '../../src/integrity/step/step-write.ts'
 import {postsHeldOn} from '../../src/personnel/index.ts'
 import type {OfficialRead} from '../../src/personnel/workbook/reading.ts'
 import type {Role} from '../../src/platform/access/actor.ts'
@@ -64,11 +64,12 @@ export async function docketOffice(t: ExecutionContext) {
     const page = async (who: Client = head) => (await who.getJson(address)).json()
 
     /** Writes a step as done, without its form and without what follows from it. */
+    const write = <K extends StepName>(step: NewStep<K>, accusedId: string | null = null) =>
+      bySystem(
+        async (work) => (await writeStep(work, atWork(work, parts, await lockDocket(work, id), accusedId), step)).id,
+      )
     const put = <K extends StepName>(kind: K, details: Details[K], onDay?: string, accusedId: string | null = null) =>
-      bySystem(async (work) => {
-        const at = atWork(work, parts, await lockDocket(work, id), accusedId)
-        return (await writeStep(work, at, {kind, details, ...(onDay && {onDay})} as never)).id
-      })
+      write({kind, details, ...(onDay && {onDay})} as never, accusedId)
 
     /** Sends the form of a step as JSON; the day is today unless it is given. */
     const send = (kind: StepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
@@ -103,7 +104,7 @@ export async function docketOffice(t: ExecutionContext) {
       const signed = await sign()
       t.true(signed.status < 300, `${sent[0]}: ${signed.text}`)
     }
-    return {id, reference, address, accusedIds, page, put, send, sign, take}
+    return {id, reference, address, accusedIds, page, write, put, send, sign, take}
   }
   return {
     parts,

@@ -3,6 +3,8 @@ import type {May} from './addresses.ts'
 /** Whom a docket is open to depends on the docket: see `test/integrity`. */
 const byDocket: May = 'everybody'
 
+const hasLists: May = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor']
+
 const form = (path: string, may: May = byDocket) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
 export const integrityAddresses: Record<string, May> = {
@@ -16,6 +18,22 @@ export const integrityAddresses: Record<string, May> = {
   // taking in
 
   // lists, people and secrecy
+  'GET /integrity/complaints': hasLists,
+  'GET /integrity/cases': hasLists,
+  'GET /integrity/own': 'everybody',
+  'GET /integrity/own/:step': 'everybody',
+  ...form('/integrity/dockets/:id/accused/new'),
+  ...form('/integrity/dockets/:id/accused/outside'),
+  ...form('/integrity/dockets/:id/accused/:row/removal'),
+  ...form('/integrity/dockets/:id/accused/:row/admission'),
+  ...form('/integrity/dockets/:id/correction'),
+  ...form('/integrity/dockets/:id/duties/new'),
+  ...form('/integrity/dockets/:id/readers/new'),
+  ...form('/integrity/dockets/:id/duties/:row/end'),
+  ...form('/integrity/dockets/:id/duties/:row/admission'),
+  ...form('/integrity/dockets/:id/bars/new'),
+  ...form('/integrity/dockets/:id/bars/:row/lifting'),
+  ...form('/integrity/dockets/:id/recusal'),
 
   // screening
 

@@ -4,6 +4,7 @@ import type {Work} from '../../platform/work.ts'
 import {accusedRows, dockets} from './docket.store.ts'
 import {type Desk, newReference} from './docket.ts'
 import type {Dossier} from './dossier.ts'
+import {accountOfOfficial} from './guard.store.ts'
 import {addBar, guard} from './guard.ts'
 import {restand} from './held.ts'
 import type {DocketTable} from './tables.ts'
@@ -30,8 +31,9 @@ export async function beginDocket(
 
 async function writeAccused(work: Work, docket: DocketTable, person: NewAccused): Promise<void> {
   const {status: _, ...held} = person
-  await accusedRows.add(work, {...held, docketId: docket.id}, 'accused', {unitId: docket.unitId})
-  await addBar(work, docket, {officialId: person.officialId ?? null, accountId: null, name: person.name}, 'accused')
+  const accountId = person.officialId ? await accountOfOfficial(work.db, person.officialId) : null
+  await accusedRows.add(work, {...held, accountId, docketId: docket.id}, 'accused', {unitId: docket.unitId})
+  await addBar(work, docket, {officialId: person.officialId ?? null, accountId, name: person.name}, 'accused')
 }
 
 export async function addAccused(work: Work, {docket}: Dossier, person: NewAccused): Promise<Dossier> {

@@ -37,12 +37,13 @@ type Beside = {
   files: ShownFile[]
   sections: Sections
   panels: Panel[]
+  people: {of: Map<string, readonly object[]>; add: object[]; correct: object | null}
   history: {events: TimelineEvent[]; all: string | null}
 }
 
 const texts = ['against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
 
-export function docketPage(opened: Opened, {ways, history, ...beside}: Beside, lang: Lang, t: Translate) {
+export function docketPage(opened: Opened, {ways, history, people, ...beside}: Beside, lang: Lang, t: Translate) {
   const {docket} = opened
   const fact = (name: string, value: string | null) =>
     value === null ? [] : [{label: t(`docket.field.${name}`), value, href: null, note: null}]
@@ -68,8 +69,10 @@ export function docketPage(opened: Opened, {ways, history, ...beside}: Beside, l
     accused: opened.accused.map((who) => {
       const state = stateOf({...opened, who})
       const post = [who.post, who.agency].filter(Boolean).join(' ')
-      return {id: who.id, name: who.name, post, state, badge: stateBadge(state, t)}
+      return {id: who.id, name: who.name, post, state, badge: stateBadge(state, t), ways: people.of.get(who.id) ?? []}
     }),
+    accusing: people.add,
+    correction: people.correct,
     ...beside,
     history: history.events,
     allHistory: history.all,

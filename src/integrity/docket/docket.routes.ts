@@ -11,6 +11,7 @@ import {docketPage} from './docket.page.ts'
 import {dockets, stepRowsOf} from './docket.store.ts'
 import {docketAddress, docketSubject, stepSubject} from './docket.ts'
 import {openDocket} from './held.ts'
+import {accusedWays} from './people/people.page.ts'
 
 export function docketRoutes(router: Routes, parts: Parts): void {
   router.get(docketAddress(':id'), (ctx) => showDocket(ctx as Ctx, parts))
@@ -24,14 +25,15 @@ async function showDocket(ctx: Ctx, parts: Parts): Promise<void> {
   await recordSeen(parts, caller, async (work) => dockets.tell(work, docket, 'viewed'))
   const rows = await stepRowsOf(parts.db, docket.id)
   const ids = rows.map(({id}) => id)
-  const [files, stepFiles, sections, panels, history] = await Promise.all([
+  const [files, stepFiles, sections, panels, history, people] = await Promise.all([
     filesFor(parts, docketSubject, docket.id, t),
     filesForMany(parts, stepSubject, ids, t),
     sectionsOf({parts, caller, opened, lang, t}),
     panelsOf(parts, caller, {subject: docketSubject, id: docket.id}, lang),
     timelineFor(parts, caller, docketSubject, docket.id, lang, 5),
+    accusedWays({parts, caller, opened, lang, t}),
   ])
   const steps = shownSteps(opened, rows, stepFiles, t)
-  const beside = {ways: waysIn(opened, parts.clock.today(), t), ...steps, files, sections, panels, history}
+  const beside = {ways: waysIn(opened, parts.clock.today(), t), ...steps, files, sections, panels, history, people}
   show(ctx, parts, 'integrity/docket/show', docketPage(opened, beside, lang, t))
 }

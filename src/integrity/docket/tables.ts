@@ -59,6 +59,8 @@ export type AccusedTable = Recorded & {
   ministry: string | null
   department: string | null
   administration: string | null
+  /** The account that may read the papers served on him. */
+  accountId: string | null
   /** He was entered by mistake. */
   removedReason: string | null
 }
@@ -74,7 +76,11 @@ export type DutyTable = Recorded &
   Somebody & {
     docketId: string
     duty: 'officer' | 'investigator' | 'reader'
+    /** The number of the order that admits a reader. */
+    letter: string | null
     untilOn: Day | null
+    /** Since then the account may be in other hands: the duty opens nothing until a keeper admits it again. */
+    restedOn: Day | null
     endedOn: Day | null
   }
 

@@ -43,10 +43,12 @@ const asTyped = (text: string | null) => text
 const asDay = (day: Day | null): Message | null => (day === null ? null : {key: 'docket.day', values: {day}})
 const optional = {optional: true}
 
-export const text = (max: number, more?: More) => ask({kind: 'text', max}, read.requiredText(max), asTyped, more)
+export const text = (max: number, more?: More) =>
+  ask<string>({kind: 'text', max}, read.requiredText(max), asTyped, more)
 export const optionalText = (max: number, more?: More) =>
   ask({kind: 'text', max, ...optional}, read.optionalText(max), asTyped, more)
-export const lines = (max: number, more?: More) => ask({kind: 'textarea', max}, read.requiredText(max), asTyped, more)
+export const lines = (max: number, more?: More) =>
+  ask<string>({kind: 'textarea', max}, read.requiredText(max), asTyped, more)
 export const optionalLines = (max: number, more?: More) =>
   ask({kind: 'textarea', max, ...optional}, read.optionalText(max), asTyped, more)
 export const day = (more?: More) => ask<Day>({kind: 'date'}, read.thaiDate(), asDay, more)

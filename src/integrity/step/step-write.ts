@@ -9,6 +9,7 @@ import type {StepName} from '../docket/details.ts'
 import {steps} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
 import type {Dossier, Said} from '../docket/dossier.ts'
+import {guard} from '../docket/guard.ts'
 import {restand} from '../docket/held.ts'
 import {type KeptPaper, stepPaper} from './paper.ts'
 import type {At, Draft, StepPaper} from './step.ts'
@@ -56,5 +57,6 @@ export async function writeStep<K extends StepName>(work: Work, at: At, step: Ne
   const id = await steps.add(work, row, typed ? 'step-proposed' : 'step-recorded', {unitId})
   await attachAll(work, uploads, {subject: stepSubject, subjectId: id, unitId, sealWith: parts.keys})
   if (paper && !typed) await keepIssued(work, parts, stepPaper, id, {on: onDay})
+  if (kind === 'added') await guard(work, docket.id)
   return {id, dossier: await restand(work, docket.id)}
 }

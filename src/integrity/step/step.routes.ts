@@ -5,7 +5,7 @@ import type {Ctx} from '../../platform/http/context.ts'
 import {requiredText} from '../../platform/http/fields.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
-import {changing, formRoute, type Given} from '../../platform/http/form-route.ts'
+import {formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
 import {readForm} from '../../platform/http/read-form.ts'
@@ -13,6 +13,7 @@ import {conflict, notFound} from '../../platform/refusal.ts'
 import {recordSeen} from '../../platform/seen.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {knownDocket} from '../docket/access.store.ts'
+import {changeDocket} from '../docket/changing.ts'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {stepById, steps} from '../docket/docket.store.ts'
 import {docketAddress, newStepAddress, stepAddress} from '../docket/docket.ts'
@@ -25,7 +26,6 @@ import {stepName} from './step.page.ts'
 import {formOf} from './step-form.ts'
 
 const one = stepAddress(':id', ':step')
-const change = changing(async (ctx, parts) => (await openDocket(ctx, parts)).docket, docketAddress, 'docket.said.')
 
 export function stepRoutes(router: Routes, parts: Parts): void {
   router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx as Ctx, parts))
@@ -41,7 +41,9 @@ export function stepRoutes(router: Routes, parts: Parts): void {
         uploads: uploadsOf(ctx.state.uploads),
       }
       const said = kindOf(kind)?.signed ? 'proposed' : 'recorded'
-      return change(ctx, parts, said, (work, docketId) => takeStep(work, parts, {...taken, docketId}))
+      return changeDocket(ctx, parts, `docket.said.${said}`, (work, docketId) =>
+        takeStep(work, parts, {...taken, docketId}),
+      )
     },
   })
   router.get(`${one}/paper`, (ctx) => showPaper(ctx as Ctx, parts))
@@ -53,7 +55,7 @@ export function stepRoutes(router: Routes, parts: Parts): void {
       path: `${one}/${name}`,
       show: (ctx, given) => showChange(ctx, parts, name, field, given),
       submit: (ctx) =>
-        change(ctx, parts, name, (work, id) => {
+        changeDocket(ctx, parts, `docket.said.${name}`, (work, id) => {
           const typed = readForm(z.object({[field.name]: requiredText(field.max)}), ctx.state.body)
           return act(work, parts, id, String(ctx.params.step), String(typed[field.name]))
         }),

@@ -72,6 +72,8 @@ type Asked = {
   drafting?: boolean
   /** What happened since to what the paper is about. */
   since?: Note[]
+  /** Where this reader came from, if not from the page of its record. */
+  back?: string
 }
 
 /**
@@ -83,7 +85,7 @@ export async function showIssued(
   parts: Parts,
   form: PaperForm,
   subjectId: string,
-  {may = () => true, drafting = false, since = []}: Asked = {},
+  {may = () => true, drafting = false, since = [], back}: Asked = {},
 ): Promise<void> {
   const editions = await editionsOf(parts.db, form.name, subjectId)
   const asked = Number(queryOf(ctx).edition)
@@ -91,10 +93,10 @@ export async function showIssued(
   if (!edition) {
     const drawn = await form.draw(parts, parts.db, subjectId)
     if (!drawn) throw notFound()
-    return showDocument(ctx, parts, form.view, modelReadBy(drawn.model, may))
+    return showDocument(ctx, parts, form.view, modelReadBy({...drawn.model, ...(back && {back})}, may))
   }
   const row = await editionOf(parts.db, form.name, subjectId, edition.edition)
-  const model = modelReadBy(JSON.parse(row.model) as PaperPage, may)
+  const model = modelReadBy({...(JSON.parse(row.model) as PaperPage), ...(back && {back})}, may)
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, parts, form.view, model)
   const t = wordsFor(ctx)
   const notes = [...since, ...(await changedSince(parts, row, t)), ...editionNotes(ctx.path, row, editions, t)]

@@ -16,6 +16,7 @@ export const nightly = [
   'personnel.apply-orders',
   'committee.follow-seats',
   'performance.follow-officials',
+  'integrity.guard',
   'compliance.check-all',
   'backup.make',
 ]

@@ -1,0 +1,76 @@
+import {sql} from 'kysely'
+import {leftService} from '../../../personnel/index.ts'
+import type {Reader} from '../../../platform/db/database.ts'
+import type {Day} from '../../../platform/thai/day.ts'
+
+const batch = 250
+
+/** Dockets in order of id: all, or those in which one of these people is accused or has a duty. */
+export const docketsAfter = (db: Reader, after: string, of: {officialIds: string[]; accountIds: string[]} | null) =>
+  db
+    .selectFrom('docket')
+    .selectAll()
+    .where('id', '>', after)
+    .$if(of !== null, (query) => {
+      const [officialIds, accountIds] = [
+        ['', ...(of?.officialIds ?? [])],
+        ['', ...(of?.accountIds ?? [])],
+      ]
+      const held = db.selectFrom('docketDuty').select('docketId').where('endedOn', 'is', null)
+      const theirs = db
+        .selectFrom('accused')
+        .select('docketId')
+        .where('officialId', 'in', officialIds)
+        .union(held.where('officialId', 'in', officialIds))
+        .union(held.where('accountId', 'in', accountIds))
+      return query.where('id', 'in', db.selectFrom(theirs.as('theirs')).select('docketId'))
+    })
+    .orderBy('id')
+    .limit(sql.lit(batch))
+    .execute()
+
+export const grantsAmong = (db: Reader, ids: string[]) =>
+  db
+    .selectFrom('roleGrant')
+    .select(['accountId', 'role', 'revokedAt'])
+    .where('id', 'in', ['', ...ids])
+    .execute()
+
+export async function officialsOfEntries(db: Reader, entryIds: string[]): Promise<string[]> {
+  if (entryIds.length === 0) return []
+  const rows = await db
+    .selectFrom('officialEntry')
+    .select('officialId')
+    .distinct()
+    .where('entryId', 'in', entryIds)
+    .execute()
+  return rows.map(({officialId}) => officialId)
+}
+
+const held = (db: Reader) =>
+  db
+    .selectFrom('docketDuty')
+    .innerJoin('docket', 'docket.id', 'docketDuty.docketId')
+    .selectAll('docketDuty')
+    .select('docket.unitId')
+    .where('docketDuty.endedOn', 'is', null)
+
+/** The duties that open dockets to these accounts. */
+export const dutiesOf = (db: Reader, accountIds: string[]) =>
+  held(db).where('docketDuty.accountId', 'in', accountIds).where('restedOn', 'is', null).execute()
+
+/** Those whose last day has passed, or whose holder has left the service. */
+export const dutiesOver = (db: Reader, day: Day) =>
+  held(db)
+    .leftJoin('official', 'official.id', 'docketDuty.officialId')
+    .where((where) => where.or([where('untilOn', '<', day), where('official.status', '=', leftService)]))
+    .execute()
+
+export const accusedWith = (db: Reader, accountIds: string[]) =>
+  db
+    .selectFrom('accused')
+    .innerJoin('docket', 'docket.id', 'accused.docketId')
+    .selectAll('accused')
+    .select('docket.unitId')
+    .where('accused.accountId', 'in', accountIds)
+    .execute()

@@ -1,0 +1,52 @@
+import {showIssued} from '../../platform/documents/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
+import {notFound} from '../../platform/refusal.ts'
+import {recordSeen} from '../../platform/seen.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {dockets, dossiersOf} from '../docket/docket.store.ts'
+import {stepPaper} from '../step/paper.ts'
+import {ownPage, type Served} from './own.page.ts'
+import {servedOn, withPapers} from './own.store.ts'
+import {ownAddress, ownSteps} from './own.ts'
+
+export function ownRoutes(router: Routes, parts: Parts): void {
+  router.get(ownAddress, (ctx) => showOwn(ctx as Ctx, parts))
+  router.get(`${ownAddress}/:step`, (ctx) => showPaper(ctx as Ctx, parts))
+}
+
+async function servedOf(ctx: Ctx, {db}: Parts): Promise<Served[]> {
+  const {actor} = ctx.state.caller
+  const rows = await servedOn(db, actor).selectAll('docket').orderBy('docket.id', 'desc').execute()
+  return (await dossiersOf(db, rows)).flatMap((dossier) =>
+    dossier.accused
+      .filter(({officialId}) => officialId === actor.officialId)
+      .map((who) => ({docket: dossier.docket, who, own: ownSteps({...dossier, who})})),
+  )
+}
+
+const papersOf = ({db}: Parts, served: readonly Served[]) =>
+  withPapers(
+    db,
+    served.flatMap(({own}) => own.flatMap(({step, shows}) => (shows === 'paper' ? step.id : []))),
+  )
+
+async function showOwn(ctx: Ctx, parts: Parts): Promise<void> {
+  const served = await servedOf(ctx, parts)
+  if (served.length > 0)
+    await recordSeen(parts, ctx.state.caller, async (work) => {
+      for (const {docket} of served) dockets.tell(work, docket, 'viewed')
+    })
+  show(ctx, parts, 'integrity/own/index', ownPage(served, await papersOf(parts, served), wordsFor(ctx)))
+}
+
+async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+  const [id, served] = [String(ctx.params.step), await servedOf(ctx, parts)]
+  const found = served
+    .flatMap(({docket, own}) => own.map(({step}) => ({docket, step})))
+    .find(({step}) => step.id === id)
+  if (!found || !(await papersOf(parts, served)).has(id)) throw notFound()
+  const after = {step: found.step.kind}
+  await recordSeen(parts, ctx.state.caller, async (work) => dockets.tell(work, found.docket, 'viewed', {after}))
+  await showIssued(ctx, parts, stepPaper, id, {back: ownAddress})
+}
