@@ -1,15 +1,18 @@
 // What stands on the page of a docket beside the complaint and its steps.
+import {registerSection} from './branch/accused.page.ts'
 import type {Sections} from './docket/docket.page.ts'
 import {peopleSection} from './docket/people/people.page.ts'
 import type {Reading, Section} from './docket/section.ts'
+import {governorSection, powerSection} from './power/power.page.ts'
+import {joinedSection, similarSection} from './screening/joined.page.ts'
 
 /** Above what is next. */
-const top: Section[] = []
+const top: Section[] = [governorSection, registerSection]
 
 /** Between what is next and the complaint. */
-const main: Section[] = []
+const main: Section[] = [similarSection, joinedSection]
 
-const aside: Section[] = [peopleSection]
+const aside: Section[] = [powerSection, peopleSection]
 
 export async function sectionsOf(reading: Reading): Promise<Sections> {
   const shown = async (sections: Section[]) =>

@@ -12,19 +12,27 @@ export type Action = 'read' | 'inquire' | 'keep' | 'assign'
 export const maySome = (ability: Ability, action: Action = 'read'): boolean =>
   canSome(ability, action, docketSubject) || canSome(ability, action, 'DocketDuty')
 
+const idOf = (table: string) => sql.ref(`${table}.id`)
+
 /** The rows of `docket` that are not closed to him by a bar. */
-export const notBarred = (ability: Ability): Expression<SqlBool> =>
+export const notBarred = (ability: Ability, table = 'docket'): Expression<SqlBool> =>
   ability.can('manage', 'all')
     ? always
-    : sql`docket.id not in (select docket_id from docket_bar where ${visible(ability, 'heed', 'DocketBar', 'docketBar')})`
+    : sql`${idOf(table)} not in (select docket_id from docket_bar where ${visible(ability, 'heed', 'DocketBar', 'docketBar')})`
 
-/** The rows of `docket` in which he may do this. */
-export function may(ability: Ability, action: Action = 'read'): Expression<SqlBool> {
-  const byRole = visible(ability, action, docketSubject, 'docket')
-  if (!canSome(ability, action, 'DocketDuty')) return sql`(${byRole} and ${notBarred(ability)})`
+function byItself(ability: Ability, action: Action, table: string): Expression<SqlBool> {
+  const byRole = visible(ability, action, docketSubject, table)
+  if (!canSome(ability, action, 'DocketDuty')) return sql`(${byRole} and ${notBarred(ability, table)})`
   const duties = visible(ability, action, 'DocketDuty', 'docketDuty')
-  const byDuty = sql`docket.id in (select docket_id from docket_duty where ${duties})`
-  return sql`(${canSome(ability, action, docketSubject) ? sql`(${byRole} or ${byDuty})` : byDuty} and ${notBarred(ability)})`
+  const byDuty = sql`${idOf(table)} in (select docket_id from docket_duty where ${duties})`
+  return sql`(${canSome(ability, action, docketSubject) ? sql`(${byRole} or ${byDuty})` : byDuty} and ${notBarred(ability, table)})`
+}
+
+/** The rows of `docket` in which he may do this. One that was joined to another tells that there is another. */
+export function may(ability: Ability, action: Action = 'read'): Expression<SqlBool> {
+  const earlier = sql`select 1 from docket as earlier where earlier.id = docket.joined_to_id`
+  const knowsEarlier = sql`exists (${earlier} and ${byItself(ability, 'read', 'earlier')})`
+  return sql`(${byItself(ability, action, 'docket')} and (docket.joined_to_id is null or ${knowsEarlier}))`
 }
 
 export const docketsFor = (db: Reader, ability: Ability, action: Action = 'read') =>

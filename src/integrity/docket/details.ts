@@ -4,6 +4,7 @@ import type {Day} from '../../platform/thai/day.ts'
 type Nothing = Record<string, never>
 
 export type ScreeningEnd = 'ours' | 'other-commander' | 'anti-corruption' | 'service' | 'closed'
+export type Route = Exclude<ScreeningEnd, 'ours' | 'closed'>
 export type Finder = 'nacc' | 'nacc-unusual-wealth' | 'pacc'
 export type Service = 'hand' | 'refused' | 'post' | 'post-abroad'
 export type Subcommittee = 'province' | 'department' | 'ministry'
@@ -24,6 +25,20 @@ export type Member = {
   qualified: boolean
 }
 
+/** Where an accused serves. */
+export type Post = Record<
+  | 'post'
+  | 'agency'
+  | 'agencyId'
+  | 'personnelType'
+  | 'positionType'
+  | 'positionLevel'
+  | 'administration'
+  | 'ministry'
+  | 'department',
+  string | null
+>
+
 export type Opinion = {
   accusedId: string
   guilt: 'none' | 'minor' | 'serious'
@@ -40,15 +55,18 @@ export type Details = {
   told: {what: 'receipt' | 'progress' | 'result'}
 
   /** The day on which it is proposed is the day on which the matter reaches the commander. */
-  screened: {end: ScreeningEnd; proposedOn: Day}
-  'sent-on': {to: string}
+  screened: {end: ScreeningEnd; proposedOn: Day; unsigned?: 'evidence' | 'suspicion'}
+  'post-stated': {before: Post; post: Post}
+  /** `accusedIds`: only their part is sent. */
+  'sent-on': {to: string; route?: Route; accusedIds?: string[]}
+  'hand-over-received': {sentStepId: string; receipt: string | null}
   joined: {docketId: string}
   'grounds-decided': {grounds: 'none' | 'minor' | 'serious'; corruption: boolean}
   'finding-received': {finder: Finder; serious: boolean; corruption: boolean; section: string | null}
   'review-asked': Nothing
   'review-answered': {stands: boolean}
-  manifest: {ground: 'absence' | 'sentence' | 'confession'}
-  'accused-moved': {commander: string; stillOurs: boolean}
+  manifest: {ground: 'absence' | 'sentence' | 'confession'; absentFrom?: Day}
+  'accused-moved': {commander: string; stillOurs: boolean; before?: Post; post?: Post}
   'accused-left': {how: 'resigned' | 'retired' | 'other'}
   'accused-died': Nothing
 

@@ -64,30 +64,61 @@ function stateAfter({kind, details}: Step): DocketState | null {
   return typeof to === 'function' ? to(details) : (to ?? null)
 }
 
-/** Whose proceedings have ended is not moved by what is done later about the docket as a whole. */
-function reached(steps: readonly Step[], proposed: readonly Step[]): DocketState {
-  const first = proposed.some(({kind}) => kind === 'screened') ? 'screening' : 'received'
-  return steps.reduce<DocketState>(
-    (state, step) => (isEnd(state) && step.accusedId === null ? state : (stateAfter(step) ?? state)),
-    first,
-  )
+export const isUnscreened = (state: DocketState): boolean => state === 'received' || state === 'screening'
+
+const placeOf = (state: DocketState) => docketStates.indexOf(state)
+
+/** It is a case, and the commander has not yet decided it. */
+export const isUndecided = (state: DocketState): boolean =>
+  placeOf('investigating') <= placeOf(state) && placeOf(state) <= placeOf('resolved')
+
+/** Screening does not put back who is further. Who is at his end is not moved by what is done about the whole. */
+function moves(state: DocketState, {kind, accusedId}: Step): boolean {
+  if (kind === 'screened') return isUnscreened(state) || state === 'to-send-on' || state === 'closed-no-accusation'
+  return !isEnd(state) || accusedId !== null
 }
 
-export const stateOf = (whose: Whose): DocketState =>
-  reached(whose.who ? stepsOf(whose) : whose.steps.filter(({accusedId}) => accusedId === null), whose.proposed)
+function reached(steps: readonly Step[], proposed: readonly Step[]): DocketState {
+  const first = proposed.some(({kind}) => kind === 'screened') ? 'screening' : 'received'
+  return steps.reduce<DocketState>((state, step) => (moves(state, step) ? (stateAfter(step) ?? state) : state), first)
+}
+
+/** Somebody was ordered to find facts or to inquire, and the report is still wanted. */
+export function isCommitteeAtWork(whose: Whose): boolean {
+  const ends = ['fact-finding-reported', 'inquiry-reported', 'grounds-decided', 'finding-received', 'manifest'] as const
+  return last(whose, 'fact-finding-ordered', 'inquiry-ordered', ...ends)?.kind.endsWith('-ordered') ?? false
+}
+
+/** To another commander. */
+export const hasMovedAway = (whose: Whose): boolean => ever(whose, 'accused-moved').at(-1)?.details.stillOurs === false
+
+const isAboutAll = (step: Step) => step.accusedId === null && !(step.kind === 'sent-on' && step.details.accusedIds)
+
+export function stateOf(whose: Whose): DocketState {
+  if (!whose.who) return reached(whose.steps.filter(isAboutAll), whose.proposed)
+  const state = reached(stepsOf(whose), whose.proposed)
+  // the old committee finishes, the new commander decides (DP-24)
+  return isUndecided(state) && hasMovedAway(whose) && !isCommitteeAtWork(whose) ? 'to-send-on' : state
+}
+
+/** Of each accused; without any, of the docket. */
+export const statesIn = (dossier: Dossier): DocketState[] =>
+  (dossier.accused.length > 0 ? dossier.accused : [null]).map((who) => stateOf({...dossier, who}))
 
 const makesCase = (step: Step) =>
   step.kind === 'finding-received' || (step.kind === 'screened' && step.details.end === 'ours')
 
 /** The columns of a docket that follow from its steps. */
 export function standingOf(dossier: Dossier): Pick<DocketTable, 'state' | 'caseOn' | 'closedOn' | 'joinedToId'> {
-  const {accused, steps} = dossier
-  const states = (accused.length > 0 ? accused : [null]).map((who) => stateOf({...dossier, who}))
+  const {docket, steps} = dossier
+  const states = statesIn(dossier)
+  // a death may be older than the complaint
+  const lastDay = [steps.findLast(stateAfter)?.onDay ?? '', docket.receivedOn].sort()[1] ?? null
   const state = docketStates.find((each) => states.includes(each)) ?? 'received'
   return {
     state,
     caseOn: steps.find(makesCase)?.onDay ?? null,
-    closedOn: isEnd(state) ? (steps.findLast(stateAfter)?.onDay ?? null) : null,
+    closedOn: isEnd(state) ? lastDay : null,
     joinedToId: ofKind(steps, ['joined']).at(-1)?.details.docketId ?? null,
   }
 }

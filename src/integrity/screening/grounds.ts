@@ -1,9 +1,20 @@
 // Whether there are grounds (มีมูล) to proceed against somebody, and whether the offence would be serious.
 import {lines} from '../../platform/decision/index.ts'
-import {last, stateOf} from '../docket/standing.ts'
+import {leftOn} from '../branch/basis.ts'
+import {hasMovedAway, isCommitteeAtWork, last, stateOf} from '../docket/standing.ts'
+import {powerProblems} from '../power/post.ts'
+import {isOutside} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, thai, withPost} from '../step/paper.ts'
-import {stepKind} from '../step/step.ts'
+import {facts, longDay, thai, withPost} from '../step/paper.ts'
+import {possible, stepKind} from '../step/step.ts'
+
+const act = 'แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
+
+const proposals = {
+  none: `ให้ยุติเรื่องตามมาตรา 91 และรายงานตามมาตรา 103 ${act}`,
+  minor: `ให้แจ้งข้อกล่าวหาและรับฟังคำชี้แจงตามมาตรา 92 ${act}`,
+  serious: `ให้ดำเนินการทางวินัยอย่างร้ายแรงตามมาตรา 93 ${act}`,
+}
 
 export const groundsDecided = stepKind({
   kind: 'grounds-decided',
@@ -11,24 +22,48 @@ export const groundsDecided = stepKind({
   about: 'accused',
   by: 'keep',
   signed: true,
-  when: (now) => stateOf(now) === 'investigating' && (last(now, 'fact-finding-reported') ? 'next' : 'possible'),
+  when(now) {
+    const state = stateOf(now)
+    if (now.docket.kind !== 'complaint' || (now.who && isOutside(now.who)) || hasMovedAway(now)) return false
+    if (state === 'investigating')
+      return last(now, 'fact-finding-reported') && !isCommitteeAtWork(now) ? 'next' : 'possible'
+    // he may think again until somebody is charged or appointed
+    return possible((state === 'minor' || state === 'serious') && !last(now, 'charged'))
+  },
   letter: 'optional',
   words: 'required',
   own: ['words'],
   asks: ({docket}) => ({
     grounds: ask.one(ask.worded('triage.grounds', ['none', 'minor', 'serious'])),
-    corruption: ask.flag({first: docket.category === 'corruption' ? 'yes' : ''}),
+    corruption: ask.flag({
+      first: docket.category === 'corruption' ? 'yes' : '',
+      help: 'triage.grounds-decided.corruptionHelp',
+    }),
   }),
   details(_at, {grounds, corruption}, refuse) {
     if (corruption && grounds === 'minor') refuse('grounds', 'triage.problem.corruptionIsSerious')
     return {grounds, corruption: corruption && grounds === 'serious'}
   },
-  paper: ({docket, who}, {details, words}) => ({
-    form: 'memo',
-    title: 'การพิจารณาว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัยหรือไม่',
-    to: 'ผู้ว่าราชการจังหวัด',
-    opening: `ตามที่มีการกล่าวหา ${who && withPost(who)} เรื่อง ${docket.title} นั้น`,
-    blocks: [...lines(words), facts({ความเห็น: thai(`triage.grounds.${details.grounds}`)})],
-    closing: 'จึงเรียนมาเพื่อโปรดพิจารณาสั่งการตามมาตรา 91 แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551',
-  }),
+  problems: async ({who}) => powerProblems(who, 'grounds'),
+  says: (_at, {details}, answers) => answers.filter(({label}) => details.corruption || !label.endsWith('.corruption')),
+  paper(at, {details: {grounds, corruption}, words}) {
+    const {docket, who} = at
+    const [report, left] = [last(at, 'fact-finding-reported'), leftOn(at)]
+    return {
+      form: 'memo',
+      title: grounds === 'none' ? 'การยุติเรื่องเพราะกรณีไม่มีมูล' : 'การพิจารณาว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย',
+      to: 'ผู้ว่าราชการจังหวัด',
+      opening: `ตามที่มีการกล่าวหา ${who && withPost(who)} เรื่อง ${docket.title} นั้น`,
+      blocks: [
+        ...lines(words),
+        facts({
+          ผลการสืบสวน: report && `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${longDay(report.onDay)}`,
+          ออกจากราชการเมื่อ: left && longDay(left),
+          ความเห็น: thai(`triage.grounds.${grounds}`),
+          ฐานความผิด: corruption ? 'ทุจริตต่อหน้าที่ ต้องแจ้ง ป.ป.ช. เมื่อสั่งสอบสวน' : null,
+        }),
+      ],
+      closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการ${proposals[grounds]}`,
+    }
+  },
 })
