@@ -46,6 +46,7 @@ test('a step that needs a signature counts from the signature, and its paper is 
   await sign()
   const {state, steps} = await page(officer)
   t.is(state, 'serious')
+  t.true((await officer.get(steps[0].paper.split('/steps')[0])).text.includes(steps[0].number))
   t.is((await officer.post(steps[0].number, {letter: 'มห 0017.5/ลับ 9'})).status, 303)
   t.regex((await officer.get(steps[0].paper)).text, /ลับ[\s\S]*มห 0017.5\/ลับ 9[\s\S]*เกรียง เมืองมั่น/)
   t.is((await officer.get(`${steps[0].paper}?as=word`)).status, 200)
