@@ -70,13 +70,17 @@ export const stopped = ({options}: Check): boolean => options.signal?.aborted ??
 export const rulesAsked = ({catalogue, options}: Check, judged: JudgedSubject): Rule[] =>
   rulesOf(catalogue, judged).filter(({id}) => !options.rule || id === options.rule)
 
+/** What is done about secret records is counted apart, and so is in no report and no progress. */
+const countedFor = (check: Check, {secret}: JudgedSubject): Check =>
+  secret ? {...check, done: {...check.done}, options: {}} : check
+
 /** Goes through all records of a subject, in order of id, part by part. */
 export async function walk(check: Check, judged: JudgedSubject, rules: Rule[], keep: Keep): Promise<void> {
   const limit = stretchFor(rules)
   let after: string | null = null
   while (!stopped(check)) {
     const from: string | null = after
-    const {through}: {through: string | null} = await step(check, async (work) => {
+    const {through}: {through: string | null} = await step(countedFor(check, judged), async (work) => {
       const records = await factsFor(check, work, judged, {after: from, limit})
       const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
       const found = await judgedOf(check, judged, rules, records)
@@ -93,7 +97,7 @@ export async function walkAmong(check: Check, judged: JudgedSubject, rules: Rule
   const limit = stretchFor(rules)
   for (let from = 0; from < ids.length && !stopped(check); from += limit) {
     const some = ids.slice(from, from + limit)
-    await step(check, async (work) => {
+    await step(countedFor(check, judged), async (work) => {
       const records = await factsFor(check, work, judged, {ids: some})
       const found = await judgedOf(check, judged, rules, records)
       const changed = await keep(work, judgedBy(judged, rules, {ids: some}), found)

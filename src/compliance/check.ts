@@ -7,9 +7,10 @@ import {catalogueOf} from './catalogue.ts'
 import {checkState, openCheckState} from './check.store.ts'
 import type {Check, CheckOptions, CheckReport} from './check-steps.ts'
 import {checkDay} from './day-check.ts'
+import {judgedOf} from './judged.ts'
 import {lawOf, periodsByRule} from './law.ts'
 import {officeParameters} from './office-parameter.store.ts'
-import {checkStanding} from './standing-check.ts'
+import {checkStanding, checkSubject} from './standing-check.ts'
 
 /**
  * Judges all records by all rules and stores the results; without `full`, only what may have changed since the last
@@ -22,6 +23,12 @@ export async function checkAll(parts: Parts, options: CheckOptions = {}): Promis
   const check = await openCheck(parts, options)
   const report = check.on === null ? await checkStanding(check) : await checkDay(check, check.on)
   return {...report, ms: Math.round(performance.now() - began)}
+}
+
+/** Judges the secret records that have changed. Neither the trail nor the time of the last check tells of it. */
+export async function checkSecrets(parts: Parts, options: CheckOptions): Promise<void> {
+  const check = await openCheck(parts, options)
+  for (const judged of judgedOf(parts.slices)) if (judged.secret) await checkSubject(check, judged)
 }
 
 async function openCheck(parts: Parts, options: CheckOptions): Promise<Check> {

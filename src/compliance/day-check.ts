@@ -4,7 +4,7 @@ import {inWork} from '../platform/work.ts'
 import {takeTurn} from './check.store.ts'
 import {type Check, type CheckReport, type Keep, recordRun, reportOf, rulesAsked, stopped, walk} from './check-steps.ts'
 import {countsOfDay, forgetOthers, keepCheckedDay, storedOfDay, writeDay} from './day-result.store.ts'
-import {judgedOf} from './judged.ts'
+import {judgedOf, secretSubjects} from './judged.ts'
 import {differenceOf} from './result.ts'
 
 /**
@@ -18,7 +18,7 @@ export async function checkDay(check: Check, day: Day): Promise<CheckReport> {
     if (rules.length > 0) await walk(check, judged, rules, keepOf(day))
   }
   if (!stopped(check)) await conclude(check, day)
-  return reportOf(check, await countsOfDay(parts.db, day, options.rule ?? null))
+  return reportOf(check, await countsOfDay(parts.db, day, options.rule ?? null, secretSubjects(parts.slices)))
 }
 
 const keepOf =
@@ -38,6 +38,7 @@ async function conclude(check: Check, day: Day): Promise<void> {
       await forgetOthers(work.db, day, [...catalogue.rules.keys()])
       await keepCheckedDay(work.db, day, work.now)
     }
-    recordRun(work, reportOf(check, await countsOfDay(work.db, day, options.rule ?? null)), options.rule)
+    const counted = await countsOfDay(work.db, day, options.rule ?? null, secretSubjects(parts.slices))
+    recordRun(work, reportOf(check, counted), options.rule)
   })
 }

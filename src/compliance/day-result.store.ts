@@ -49,11 +49,12 @@ export const forgetOthers = (db: Writer, day: Day, rules: readonly string[]) =>
   db.deleteFrom('ruleResultOfDay').where('day', '=', day).where('ruleId', 'not in', rules).execute()
 
 /** How many results of a day have each outcome, for one rule or for all, and for how many records. */
-export async function countsOfDay(db: Reader, day: Day, rule: string | null): Promise<Counted> {
+export async function countsOfDay(db: Reader, day: Day, rule: string | null, without: string[]): Promise<Counted> {
   const outcomes = await db
     .selectFrom('ruleResultOfDay')
     .select(['outcome', (select) => select.fn.countAll<number | string>().as('count')])
     .where('day', '=', day)
+    .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
     .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
     .groupBy('outcome')
     .execute()
@@ -61,6 +62,7 @@ export async function countsOfDay(db: Reader, day: Day, rule: string | null): Pr
     .selectFrom('ruleResultOfDay')
     .select((select) => select.fn.count<number | string>('subjectId').distinct().as('count'))
     .where('day', '=', day)
+    .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
     .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
     .groupBy('subject')
     .execute()

@@ -6,7 +6,7 @@ import {fiscalYearEnd, fiscalYearOf} from '../platform/thai/fiscal-year.ts'
 import {abilities, exportResultsJob} from './abilities.ts'
 import {addresses} from './addresses.ts'
 import {mayKnowResults} from './judged.ts'
-import {checkJob, checkWhatChanges} from './listener.ts'
+import {checkJob, checkWhatChanges, secretCheckJob} from './listener.ts'
 import {records} from './records.ts'
 import {worksHere} from './works-here.ts'
 
@@ -15,6 +15,7 @@ export type {CheckOptions, CheckReport} from './check-steps.ts'
 export const checkAll = later(async () => (await import('./check.ts')).checkAll)
 export const numberInForce = later(async () => (await import('./number-in-force.ts')).numberInForce)
 export const numbersInForce = later(async () => (await import('./number-in-force.ts')).numbersInForce)
+export const numberSources = later(async () => (await import('./number-in-force.ts')).numberSources)
 
 export const compliance: Slice = {
   name: 'compliance',
@@ -32,6 +33,7 @@ export const compliance: Slice = {
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   jobs: {
     [checkJob]: later(async () => (await import('./jobs.ts')).checkChanged),
+    [secretCheckJob]: later(async () => (await import('./jobs.ts')).checkSecret),
     'compliance.check-all': later(async () => (await import('./jobs.ts')).checkEverything),
     [exportResultsJob]: exportJob(later(async () => (await import('./result-sheet.ts')).resultsSheet)),
   },

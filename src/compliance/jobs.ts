@@ -1,5 +1,5 @@
 import type {JobRunner} from '../platform/jobs/job.ts'
-import {checkAll} from './check.ts'
+import {checkAll, checkSecrets} from './check.ts'
 
 /** Checks what has changed since the last check, or everything. If stopped early, it runs again and continues. */
 const check =
@@ -9,6 +9,11 @@ const check =
     const report = await checkAll(parts, {full, signal, onProgress, caller: {...caller, submission: null}})
     return signal.aborted ? null : {...report, location: '/compliance'}
   }
+
+export const checkSecret: JobRunner = async (parts, {caller, signal}) => {
+  await checkSecrets(parts, {signal, caller: {...caller, submission: null}})
+  return signal.aborted ? null : {}
+}
 
 export const checkChanged = check(false)
 export const checkEverything = check(true)

@@ -3,10 +3,13 @@ import {planJob} from '../platform/jobs/index.ts'
 import type {JudgedSubject, Slice} from '../platform/slice.ts'
 import {heardBy, type Listener, type Recorded, type Work} from '../platform/work.ts'
 import {markPending} from './check.store.ts'
-import {judgedOf} from './judged.ts'
+import {judgedOf, secretSubjects} from './judged.ts'
 
 /** The job that checks what has changed. */
 export const checkJob = 'compliance.check'
+
+/** The same for secret records alone, of which it leaves no trace. */
+export const secretCheckJob = 'compliance.check-secret'
 
 /** From this many records on it is cheaper to go through all of them. */
 const mostNamed = 500
@@ -23,15 +26,18 @@ const looks = /\.(viewed|revealed|exported|printed|downloaded)$/
 /** Plans one check for everything that a transaction changed, within that transaction. */
 export function checkWhatChanges(slices: readonly Slice[]): Listener {
   const subjects = judgedOf(slices)
+  const secret = secretSubjects(slices)
   return {
     hears: [...lawful, ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
     async listen(work, events) {
       const changes = events.filter(({type}) => !looks.test(type))
       const marks = []
       for (const judged of subjects) marks.push(...(await marksOf(work, judged, changes)))
-      if (marks.length === 0 && !changes.some(({subject}) => lawful.includes(subject))) return
+      const isLawChanged = changes.some(({subject}) => lawful.includes(subject))
+      if (marks.length === 0 && !isLawChanged) return
       await markPending(work.db, marks, work.now)
-      await planJob(work.db, {kind: checkJob, slot: checkJob})
+      const kind = isLawChanged || marks.some(({subject}) => !secret.includes(subject)) ? checkJob : secretCheckJob
+      await planJob(work.db, {kind, slot: kind})
     },
   }
 }

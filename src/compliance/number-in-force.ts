@@ -1,10 +1,12 @@
 import type {Reader} from '../platform/db/database.ts'
+import {ruleOf} from '../platform/rules/evaluate.ts'
 import {type Period, periodsOf} from '../platform/rules/periods.ts'
 import type {LawNumbers, Parts, Slice} from '../platform/slice.ts'
 import type {Day} from '../platform/thai/day.ts'
 import {addresses} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {officeParameters} from './office-parameter.store.ts'
+import {settingOf} from './office-parameter.ts'
 
 type NumberOf = {rule: string; name: string}
 
@@ -36,6 +38,19 @@ export async function numbersInForce(
     const period = periods.findLast(({from}) => from <= day) ?? periods[0]
     const value = period?.parameters[name]
     return typeof value === 'number' ? value : null
+  }
+}
+
+/** Where a number comes from: how certain its rule is, whether the office may set it, and the page that says so. */
+export async function numberSources(parts: {slices: readonly Slice[]}) {
+  return ({rule: id, name}: NumberOf) => {
+    const rule = ruleOf(catalogueOf(parts), id)
+    const isSetting = settingOf(rule, name) !== null
+    return {
+      certainty: rule.citation.certainty,
+      isSetting,
+      href: isSetting ? addresses.parameter(id, name) : addresses.rule(id),
+    }
   }
 }
 

@@ -37,8 +37,11 @@ export const resultsPanel: PanelsFor = async (parts, {ability}, of, lang) => {
   const reading = readingOf(parts, ability, lang)
   const lines = rows.map((row) => panelLine(reading, row, own))
   // on another record's page, only results that need action
-  const concerned = lines.filter(({outcome, of: whom}) =>
-    whom === null || own.length === 0 ? outcome !== 'not-applicable' : pressing.includes(outcome),
+  const pageless = judged.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
+  const concerned = lines.filter(({outcome, of: whom, record}) =>
+    whom === null || own.length === 0 || pageless.includes(record.subject)
+      ? outcome !== 'not-applicable'
+      : pressing.includes(outcome),
   )
   const inOrder = concerned.filter(({outcome, of: whom}) => whom !== null && outcome === 'met')
   const told = inOrder.length > fewOthers ? concerned.filter((line) => !inOrder.includes(line)) : concerned

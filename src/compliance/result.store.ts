@@ -135,16 +135,18 @@ export async function resultsOfPair(db: Reader, {subject, ruleId}: {subject: str
 }
 
 /** How many current results have each outcome, for one rule or for all, and for how many records. */
-export async function standingCounts(db: Reader, rule: string | null) {
+export async function standingCounts(db: Reader, rule: string | null, without: string[]) {
   const outcomes = await db
     .selectFrom('ruleResult')
     .select(['outcome', (select) => select.fn.countAll<number | string>().as('count')])
+    .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
     .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
     .groupBy('outcome')
     .execute()
   const records = await db
     .selectFrom('ruleResult')
     .select((select) => select.fn.count<number | string>('subjectId').distinct().as('count'))
+    .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
     .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
     .groupBy('subject')
     .execute()

@@ -17,7 +17,7 @@ import {
   walk,
   walkAmong,
 } from './check-steps.ts'
-import {judgedOf} from './judged.ts'
+import {judgedOf, secretSubjects} from './judged.ts'
 import {
   judgedPairs,
   recordsToLookAt,
@@ -33,12 +33,12 @@ export async function checkStanding(check: Check): Promise<CheckReport> {
   const {parts, options} = check
   for (const judged of judgedOf(parts.slices)) await checkSubject(check, judged)
   if (!options.rule && !stopped(check)) await forgetRules(check)
-  const report = reportOf(check, await standingCounts(parts.db, options.rule ?? null))
+  const report = reportOf(check, await standingCounts(parts.db, options.rule ?? null, secretSubjects(parts.slices)))
   if (!stopped(check)) await conclude(check, report)
   return report
 }
 
-async function checkSubject(check: Check, judged: JudgedSubject): Promise<void> {
+export async function checkSubject(check: Check, judged: JudgedSubject): Promise<void> {
   const {parts, asOf, before, law, options} = check
   const subject = judged.subject.name
   const rules = rulesAsked(check, judged)

@@ -7,7 +7,7 @@ import {docketRecords} from './docket/docket.store.ts'
 import {complaintsAddress, disciplineMatter} from './docket/docket.ts'
 import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
-import {judgedDockets} from './judged/judged.ts'
+import {judgedDockets, judgedRecords} from './judged/judged.ts'
 import {ownTiles} from './own/own.tiles.ts'
 import {integrityTies} from './ties.ts'
 
@@ -16,7 +16,7 @@ export const integrity: Slice = {
   abilities,
   ties: integrityTies,
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
-  records: {...docketRecords},
+  records: {...docketRecords, ...judgedRecords},
   judged: judgedDockets,
   nav: [
     {
@@ -27,7 +27,12 @@ export const integrity: Slice = {
       shows: (ability, actor) => actor.kind === 'account' && hasLists(ability),
     },
   ],
-  tiles: tilesOf(admissionTiles, ownTiles),
+  tiles: tilesOf(
+    admissionTiles,
+    ownTiles,
+    later(async () => (await import('./clock/my-work.ts')).clockTiles),
+  ),
+  tasks: later(async () => (await import('./clock/my-work.ts')).clockTasks),
   listeners: [
     {
       hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily'],

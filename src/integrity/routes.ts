@@ -1,7 +1,9 @@
 import type {DefinePages} from '../platform/slice.ts'
+import {clockRoutes} from './clock/clock.routes.ts'
 import {docketRoutes} from './docket/docket.routes.ts'
 import {listRoutes} from './docket/list/list.routes.ts'
 import {peopleRoutes} from './docket/people/people.routes.ts'
+import {judgedRoutes} from './judged/judged.routes.ts'
 import {ownRoutes} from './own/own.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
@@ -11,4 +13,6 @@ export const routes: DefinePages = (router, parts) => {
   peopleRoutes(router, parts)
   ownRoutes(router, parts)
   stepRoutes(router, parts)
+  clockRoutes(router, parts)
+  judgedRoutes(router, parts)
 }

@@ -1,5 +1,6 @@
 // What stands on the page of a docket beside the complaint and its steps.
 import {registerSection} from './branch/accused.page.ts'
+import {clockSection} from './clock/clock.page.ts'
 import type {Sections} from './docket/docket.page.ts'
 import {peopleSection} from './docket/people/people.page.ts'
 import type {Reading, Section} from './docket/section.ts'
@@ -10,7 +11,7 @@ import {joinedSection, similarSection} from './screening/joined.page.ts'
 const top: Section[] = [governorSection, registerSection]
 
 /** Between what is next and the complaint. */
-const main: Section[] = [similarSection, joinedSection]
+const main: Section[] = [clockSection, similarSection, joinedSection]
 
 const aside: Section[] = [powerSection, peopleSection]
 

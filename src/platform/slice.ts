@@ -4,7 +4,7 @@ import type {Middleware} from 'koa'
 import type {Expression} from 'kysely'
 import type {Logger} from 'pino'
 import type {Ability, DefineAbilities} from './access/ability.ts'
-import type {Actor, Grant, Role} from './access/actor.ts'
+import type {Actor, Grant} from './access/actor.ts'
 import type {Config} from './config.ts'
 import type {Reader} from './db/database.ts'
 import type {PaperKind} from './decision/paper.ts'
@@ -15,13 +15,13 @@ import type {Router} from './http/router.ts'
 import type {JobRunner} from './jobs/job.ts'
 import type {Lang} from './messages/index.ts'
 import type {Message} from './refusal.ts'
+import type {JudgedRecord, JudgedSubject} from './rules/judged.ts'
 import type {Certainty, Parameters} from './rules/rule.ts'
-import type {Facts, Subject} from './rules/subject.ts'
 import type {Keys} from './secrets.ts'
 import type {Intake} from './table/sent/sent.intake.ts'
 import type {About} from './table/sent/sent.ts'
 import type {Day} from './thai/day.ts'
-import type {Caller, Hearing, Listener, Recorded, WorkParts} from './work.ts'
+import type {Caller, Listener, WorkParts} from './work.ts'
 
 export type Parts = WorkParts & {
   config: Config
@@ -117,34 +117,7 @@ export type RecordKind = {
   personal?: string
 }
 
-/** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
-export type JudgedSubject = {
-  subject: Subject
-  /** Its name in abilities and in the trail, such as `Official`. */
-  record: string
-  /**
-   * Facts of the given records, or of all in order of id after `after`: `limit` of them, unless fewer are left. They
-   * are those of today or, with `on`, of another day, as far as the records tell.
-   */
-  facts(
-    parts: Parts,
-    which: {ids: string[]} | {after: string | null; limit: number},
-    on?: Day | null,
-  ): Promise<JudgedRecord[]>
-  /** The address at which a fact can be corrected. */
-  mend(subjectId: string, fact: string): string
-  /** The role that keeps these records and sets those numbers of their rules that an office may set. */
-  keeper?: Role
-  /**
-   * For the page of another record, such as an order with its lines: ids of the records whose results are shown there
-   * too. Subjects of one `record` give the same answer.
-   */
-  within?(db: Reader, page: {subject: string; id: string}): Expression<unknown> | null
-  /** Records whose facts change through events of other records. Left out: only the records the events are about. */
-  touchedBy?: Required<Hearing> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
-}
-
-export type JudgedRecord = {id: string; label: string; unitId: string | null; facts: Facts}
+export type {JudgedRecord, JudgedSubject}
 
 /** What a higher slice adds to the page of a lower one's record: `view` is the partial that shows `model`. */
 export type Panel = {view: string; model: object}

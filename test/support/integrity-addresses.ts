@@ -44,4 +44,6 @@ export const integrityAddresses: Record<string, May> = {
   // penalty and grievance
 
   // clocks
+  'GET /integrity/clocks': hasLists,
+  'GET /integrity/accused/:accused': byDocket,
 }

@@ -1,7 +1,56 @@
-import type {JudgedSubject} from '../../platform/slice.ts'
+// Complaints and grievances are judged by docket; cases, penalties and appeals by accused.
+import {later} from '../../platform/later.ts'
+import type {JudgedSubject, RecordKind} from '../../platform/slice.ts'
+import {docketsFor, maySome} from '../docket/access.store.ts'
 import {docketAddress, docketSubject} from '../docket/docket.ts'
-import {appeal, complaint, disciplinaryCase, grievance, penaltyOrder} from './subjects.ts'
+import {accusedIn} from './judged.store.ts'
+import {subjects} from './subjects.ts'
 
-export const judgedDockets: JudgedSubject[] = [complaint, disciplinaryCase, penaltyOrder, appeal, grievance].map(
-  (subject) => ({subject, record: docketSubject, keeper: 'hr-head', facts: async () => [], mend: docketAddress}),
-)
+const accusedSubject = 'Accused'
+
+/** Leads to his docket. */
+export const accusedAddress = (id: string): string => `/integrity/accused/${id}`
+
+export const judgedRecords: Record<string, RecordKind> = {
+  [accusedSubject]: {
+    label: 'docket.accused',
+    confidential: true,
+    href: accusedAddress,
+    readable: (db, ability) =>
+      maySome(ability)
+        ? docketsFor(db, ability).innerJoin('accused', 'accused.docketId', 'docket.id').select('accused.id')
+        : null,
+  },
+}
+
+const byDocket = (name: keyof typeof subjects): JudgedSubject => ({
+  subject: subjects[name],
+  record: docketSubject,
+  keeper: 'hr-head',
+  secret: true,
+  facts: later(async () => (await import('./records.ts')).records[name]),
+  mend: docketAddress,
+})
+
+const byAccused = (name: keyof typeof subjects): JudgedSubject => ({
+  ...byDocket(name),
+  record: accusedSubject,
+  mend: accusedAddress,
+  within: (db, page) => (page.subject === docketSubject ? accusedIn(db, [page.id]) : null),
+  hasNoPage: true,
+  touchedBy: {
+    hears: [docketSubject],
+    async ids(db, events) {
+      const rows = await accusedIn(db, [...new Set(events.map(({subjectId}) => subjectId))]).execute()
+      return rows.map(({id}) => id)
+    },
+  },
+})
+
+export const judgedDockets: JudgedSubject[] = [
+  byDocket('complaint'),
+  byDocket('grievance'),
+  byAccused('disciplinaryCase'),
+  byAccused('penaltyOrder'),
+  byAccused('appeal'),
+]

@@ -37,7 +37,7 @@ const bases = ['inquiry', 'manifest', 'nacc', 'nacc-unusual-wealth', 'pacc']
 const basis = oneOf('basis', bases, 'ฐานของการดำเนินการ', 'basis of the case', {absent: 'inquiry'})
 const ends = ['pending', 'ours', 'other-commander', 'anti-corruption', 'service', 'closed']
 
-export const complaint: Subject = {
+const complaint: Subject = {
   name: 'complaint',
   label: {th: 'เรื่องร้องเรียน', en: 'complaint'},
   facts: {
@@ -60,7 +60,7 @@ export const complaint: Subject = {
   },
 }
 
-export const disciplinaryCase: Subject = {
+const disciplinaryCase: Subject = {
   name: 'disciplinary-case',
   label: {th: 'การดำเนินการทางวินัย', en: 'disciplinary case'},
   terms: {extended},
@@ -113,7 +113,7 @@ export const disciplinaryCase: Subject = {
   },
 }
 
-export const penaltyOrder: Subject = {
+const penaltyOrder: Subject = {
   name: 'penalty-order',
   label: {th: 'คำสั่งลงโทษ', en: 'penalty order'},
   terms: {
@@ -148,7 +148,7 @@ export const penaltyOrder: Subject = {
   },
 }
 
-export const appeal: Subject = {
+const appeal: Subject = {
   name: 'appeal',
   label: {th: 'การอุทธรณ์', en: 'appeal'},
   terms: {extended},
@@ -161,7 +161,7 @@ export const appeal: Subject = {
   },
 }
 
-export const grievance: Subject = {
+const grievance: Subject = {
   name: 'grievance',
   label: {th: 'การร้องทุกข์', en: 'grievance'},
   facts: {
@@ -169,3 +169,5 @@ export const grievance: Subject = {
     filedOn: day('วันที่ยื่นคำร้องทุกข์', 'day the grievance was filed'),
   },
 }
+
+export const subjects = {complaint, disciplinaryCase, penaltyOrder, appeal, grievance}

@@ -177,16 +177,17 @@ export const jobsOf = (db: Reader, ability: Ability, before: string | null, limi
     .limit(sql.lit(limit))
     .execute()
 
+/** A job whose kind ends so would tell that a secret record has changed: the administrator is not shown it. */
+const openJobs = (db: Reader) => db.selectFrom('job').where('kind', 'not like', '%-secret')
+
 /** Jobs due before `late` that nobody has taken, and jobs that failed since an instant. */
 export async function jobsInTrouble(db: Reader, {late, since}: {late: string; since: string}) {
-  const overdue = await db
-    .selectFrom('job')
+  const overdue = await openJobs(db)
     .select((select) => select.fn.countAll<number | string>().as('count'))
     .where('state', '=', 'waiting')
     .where('runAt', '<', late)
     .executeTakeFirstOrThrow()
-  const failed = await db
-    .selectFrom('job')
+  const failed = await openJobs(db)
     .select((select) => select.fn.countAll<number | string>().as('count'))
     .where('state', '=', 'failed')
     .where('finishedAt', '>=', since)
@@ -196,8 +197,7 @@ export async function jobsInTrouble(db: Reader, {late, since}: {late: string; si
 
 /** The newest jobs that are not done, whoever asked for them: their kind and state, for the administrator. */
 export const unfinishedJobs = (db: Reader) =>
-  db
-    .selectFrom('job')
+  openJobs(db)
     .select([...shown])
     .where('state', 'in', ['waiting', 'running', 'failed'])
     .orderBy('id', 'desc')
@@ -206,8 +206,7 @@ export const unfinishedJobs = (db: Reader) =>
 
 /** How many jobs are in each state. */
 export async function jobCounts(db: Reader) {
-  const counts = await db
-    .selectFrom('job')
+  const counts = await openJobs(db)
     .select(['state', (select) => select.fn.countAll<number | string>().as('count')])
     .groupBy('state')
     .execute()

@@ -1,0 +1,41 @@
+// How a slice gives its records to the rules.
+import type {Expression} from 'kysely'
+import type {Role} from '../access/actor.ts'
+import type {Reader} from '../db/database.ts'
+import type {Parts} from '../slice.ts'
+import type {Day} from '../thai/day.ts'
+import type {Hearing, Recorded} from '../work.ts'
+import type {Facts, Subject} from './subject.ts'
+
+/** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
+export type JudgedSubject = {
+  subject: Subject
+  /** Its name in abilities and in the trail, such as `Official`. */
+  record: string
+  /**
+   * Facts of the given records, or of all in order of id after `after`: `limit` of them, unless fewer are left. They
+   * are those of today or, with `on`, of another day, as far as the records tell.
+   */
+  facts(
+    parts: Parts,
+    which: {ids: string[]} | {after: string | null; limit: number},
+    on?: Day | null,
+  ): Promise<JudgedRecord[]>
+  /** The address at which a fact can be corrected. */
+  mend(subjectId: string, fact: string): string
+  /** The role that keeps these records and sets those numbers of their rules that an office may set. */
+  keeper?: Role
+  /**
+   * For the page of another record, such as an order with its lines: ids of the records whose results are shown there
+   * too. Subjects of one `record` give the same answer.
+   */
+  within?(db: Reader, page: {subject: string; id: string}): Expression<unknown> | null
+  /** Its records are parts of the page that `within` names, so all their results stand there, not only pressing ones. */
+  hasNoPage?: true
+  /** Nobody may learn that such a record changed: its checks are in no count, no event and no list of jobs. */
+  secret?: true
+  /** Records whose facts change through events of other records. Left out: only the records the events are about. */
+  touchedBy?: Required<Hearing> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
+}
+
+export type JudgedRecord = {id: string; label: string; unitId: string | null; facts: Facts}
