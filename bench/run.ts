@@ -7,6 +7,7 @@ const measures = [
   'pages',
   'my-work',
   'officials-list',
+  'dockets',
   'change',
   'workbook',
   'rules',

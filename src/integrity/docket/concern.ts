@@ -49,7 +49,10 @@ function naming({docket, steps}: Dossier): (person: Somebody & Partial<Watcher>)
   const {title, what, whenWhere, evidence, witnesses} = docket
   const added = steps.flatMap(({kind, words}) => (kind === 'added' ? (words ?? []) : []))
   const against = searchText(docket.against ?? '')
-  const written = searchText(against, title, what, whenWhere ?? '', evidence ?? '', witnesses ?? '', ...added)
+  // without its spaces and line ends it is found to be clean at a glance
+  const written = searchText(
+    [against, title, what, whenWhere, evidence, witnesses, ...added].join('').replace(/\s+/g, ''),
+  )
   return (person) => (person.holds ?? []).some((desk) => posts[desk].test(against)) || standsIn(written, person)
 }
 

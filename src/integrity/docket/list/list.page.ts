@@ -70,7 +70,7 @@ export function listPage({rows, more}: Listed, asked: Asked, ability: Ability, t
       href: docketAddress(id),
       reference,
       title,
-      accused: accused.length > 0 ? accused.join(', ') : (against?.slice(0, 120) ?? null),
+      accused: accused?.replace(/, */g, ', ') ?? against?.slice(0, 120) ?? null,
       sort: t(kind === 'grievance' ? 'docket.kind.grievance' : `docket.category.${category}`),
       receivedOn,
       state,

@@ -1,7 +1,9 @@
 import {sql} from 'kysely'
 import {leftService} from '../../../personnel/index.ts'
 import type {Reader} from '../../../platform/db/database.ts'
+import {holders} from '../../../platform/identity/index.ts'
 import type {Day} from '../../../platform/thai/day.ts'
+import {desks} from '../docket.ts'
 
 const batch = 250
 
@@ -35,6 +37,22 @@ export const grantsAmong = (db: Reader, ids: string[]) =>
     .select(['accountId', 'role', 'revokedAt'])
     .where('id', 'in', ['', ...ids])
     .execute()
+
+/** Whether one of these mandates, or of these accounts, is of an office that dockets or their papers reach. */
+export async function isOfOffice(db: Reader, mandateIds: string[], accountIds: string[], day: Day): Promise<boolean> {
+  if (mandateIds.length + accountIds.length === 0) return false
+  const found = await holders(db, desks, day)
+    .where('roleGrant.accountId', 'in', ['', ...accountIds])
+    .union(
+      db
+        .selectFrom('mandate')
+        .select('accountId')
+        .where('id', 'in', ['', ...mandateIds])
+        .where('office', '<>', 'unit-head'),
+    )
+    .execute()
+  return found.length > 0
+}
 
 export async function officialsOfEntries(db: Reader, entryIds: string[]): Promise<string[]> {
   if (entryIds.length === 0) return []

@@ -12,7 +12,15 @@ import {accusedRows, dossiersOf, duties} from '../docket.store.ts'
 import {desks} from '../docket.ts'
 import {type Watcher, watchersOn} from '../guard.store.ts'
 import {deskAmong, guard, stops} from '../guard.ts'
-import {accusedWith, docketsAfter, dutiesOf, dutiesOver, grantsAmong, officialsOfEntries} from './watch.store.ts'
+import {
+  accusedWith,
+  docketsAfter,
+  dutiesOf,
+  dutiesOver,
+  grantsAmong,
+  isOfOffice,
+  officialsOfEntries,
+} from './watch.store.ts'
 
 type Whose = Parameters<typeof docketsAfter>[2]
 
@@ -83,7 +91,7 @@ export async function followChanges(work: Work, events: readonly Recorded[]): Pr
   await restFormerOfficers(work, grants)
   const ofOffice =
     grants.some(({role}) => desks.some((desk) => desk === role)) ||
-    events.some(({subject, type}) => subject === 'Mandate' || type === 'identity.account.closed')
+    (await isOfOffice(work.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), work.today))
   if (ofOffice || accountIds.length + entryIds.length > 0) {
     const watchers = await watchersOn(work.db, work.today)
     const officialIds = entryIds.length > mostNamed ? null : await officialsOfEntries(work.db, entryIds)

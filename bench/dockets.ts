@@ -1,0 +1,99 @@
+// Measures the lists of dockets among 20,000 complaints and 3,000 cases against their SQL run plainly, and what it takes
+// to look through all of them when an office changes hands. On the embedded database.
+import {listed, listQuery, valuesOf} from '../src/integrity/docket/list/list.store.ts'
+import {type ListName, readAsked} from '../src/integrity/docket/list/list.ts'
+import {followChanges} from '../src/integrity/docket/watch/watch.ts'
+import {insertMany} from '../src/platform/db/kept-insert.ts'
+import {askPlainly} from '../src/platform/db/kept-query.ts'
+import {actorOfAccount} from '../src/platform/identity/index.ts'
+import {newId} from '../src/platform/ids.ts'
+import {addDays} from '../src/platform/thai/day.ts'
+import {type Colleague, docketOffice} from '../test/support/dockets.ts'
+import {countQueries} from '../test/support/queries.ts'
+import {median, report} from './ratio.ts'
+
+const [complaints, cases] = [20_000, 3000]
+const rounds = 9
+const closing: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof docketOffice>[0]
+const {parts, province, bySystem, head, officer, governor, colleague} = await docketOffice(t)
+const investigator = await colleague('สอบ สวนดี')
+const today = parts.clock.today()
+const count = complaints + cases
+const recorded = {recordedAt: parts.clock.now(), recordedByName: '-'}
+const subjects = ['เรียกรับเงินจากผู้รับจ้าง', 'มาทำงานสายเป็นประจำ', 'ใช้รถราชการในกิจส่วนตัว', 'พูดจาไม่สุภาพต่อประชาชน']
+
+/** Ten years of them; those of the last half year are open, and one in a hundred concerns the head of HR. */
+const dockets = Array.from({length: count}, (_, nth) => {
+  const age = Math.floor(((count - nth) * 3650) / count)
+  const [receivedOn, isCase] = [addDays(today, -age), nth % 23 < 3]
+  return {
+    ...recorded,
+    ...({kind: 'complaint', channel: 'letter', category: 'duty', anonymous: 0, version: 1} as const),
+    id: newId(),
+    unitId: province,
+    reference: `2570-${nth}`,
+    title: `${subjects[nth % subjects.length]} ${nth}`,
+    what: 'ผู้ร้องเล่าพฤติการณ์ วัน เวลา และสถานที่โดยละเอียด '.repeat(10).trim(),
+    receivedOn,
+    desk: nth % 100 === 0 ? ('head-of-office' as const) : ('hr-head' as const),
+    state: age > 180 ? ('final' as const) : ('investigating' as const),
+    caseOn: isCase ? receivedOn : null,
+    closedOn: age > 180 ? addDays(receivedOn, 90) : null,
+  }
+})
+const within = <Row>(every: number, row: (nth: number) => Row) =>
+  dockets.flatMap(({id}, nth) => (nth % every === 0 ? {...recorded, ...row(nth), id: newId(), docketId: id} : []))
+const as = ({accountId, officialId, name}: Colleague) => ({accountId, officialId, name})
+const accused = (nth: number) => ({officialId: newId(), name: `นายสมชาย${nth % 4000} ใจดี`})
+await parts.db.transaction().execute(async (db) => {
+  await insertMany(db, 'docket', dockets as never)
+  await insertMany(db, 'accused', within(1, accused) as never)
+  await insertMany(db, 'docketBar', within(1, (nth) => ({...accused(nth), why: 'accused'})) as never)
+  await insertMany(db, 'docketBar', within(100, () => ({...as(head), why: 'named'})) as never)
+  await insertMany(db, 'docketDuty', within(3, () => ({...as(officer), duty: 'officer'})) as never)
+  await insertMany(db, 'docketDuty', within(230, () => ({...as(investigator), duty: 'investigator'})) as never)
+})
+
+async function timeOf(act: () => Promise<unknown>): Promise<number> {
+  const start = performance.now()
+  await act()
+  return performance.now() - start
+}
+
+const asked: [ListName, Record<string, string>][] = [
+  ['complaints', {}],
+  ['cases', {state: 'all'}],
+  ['complaints', {year: '2565'}],
+  ['complaints', {q: 'สมชาย1234'}],
+]
+const {db} = parts
+const queries = countQueries(parts)
+for (const [name, who] of Object.entries({head, officer, governor, investigator})) {
+  const ability = await parts.abilityOf((await actorOfAccount(db, who.accountId, today)) as never)
+  for (const [list, query] of asked) {
+    const wanted = readAsked(list, query)
+    const address = `/integrity/${list}?${new URLSearchParams(query)}`
+    const {sql, parameters} = listQuery(db, ability, wanted, valuesOf(wanted)).compile()
+    const acts = [() => listed(db, ability, wanted), () => askPlainly(db, sql, parameters), () => who.get(address)]
+    const taken = acts.map((): number[] => [])
+    // each twice in a row, because the first run after another act pays for that one
+    for (let round = 0; round < rounds; round++)
+      for (const [at, act] of acts.entries()) taken[at]?.push(Math.min(await timeOf(act), await timeOf(act)))
+    const [own = 0, bare = 0, page = 0] = taken.map(median)
+    queries.reset()
+    await who.get(address)
+    const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page ${page.toFixed(1)} ms in ${queries.count()} queries`
+    report({name: `${decodeURI(address)} as ${name} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
+  }
+}
+const renamed = [{type: 'identity.account.renamed', subject: 'Account', subjectId: governor.accountId}]
+const seconds = (await timeOf(() => bySystem((work) => followChanges(work, renamed)))) / 1000
+report({
+  name: 'all dockets after a change of office, s',
+  ratio: seconds,
+  limit: 3,
+  atLeast: false,
+  detail: `${count} dockets`,
+})
+for (const close of closing.reverse()) await close()
