@@ -6,7 +6,7 @@ import {type NewFile, storeFile} from './file.actions.ts'
 import {filesOfRecords} from './file.store.ts'
 
 /** `earlier`: other records of the same subject that belong to the same matter. */
-type Owner = {subject: string; subjectId: string; unitId: string; earlier?: readonly string[]} & Pick<
+type Owner = {subject: string; subjectId: string; unitId: string | null; earlier?: readonly string[]} & Pick<
   NewFile,
   'sealWith'
 >

@@ -6,6 +6,8 @@ import {cleanText} from '../thai/clean-text.ts'
 type Kind = {mediaType: string; extensions: readonly [string, ...string[]]}
 
 const office = 'application/vnd.openxmlformats-officedocument.'
+/** Phones give these endings to one another's content. */
+const films = ['mp4', 'm4a', 'mov', '3gp']
 const open = 'application/vnd.oasis.opendocument.'
 
 /** The kinds of file that are accepted; the first extension is the usual one. */
@@ -21,6 +23,17 @@ const kinds = {
   webp: {mediaType: 'image/webp', extensions: ['webp']},
   txt: {mediaType: 'text/plain', extensions: ['txt']},
   csv: {mediaType: 'text/csv', extensions: ['csv']},
+  heic: {mediaType: 'image/heic', extensions: ['heic', 'heif']},
+  m4a: {mediaType: 'audio/mp4', extensions: ['m4a', ...films]},
+  mp3: {mediaType: 'audio/mpeg', extensions: ['mp3']},
+  aac: {mediaType: 'audio/aac', extensions: ['aac']},
+  amr: {mediaType: 'audio/amr', extensions: ['amr']},
+  wav: {mediaType: 'audio/wav', extensions: ['wav']},
+  ogg: {mediaType: 'audio/ogg', extensions: ['ogg']},
+  opus: {mediaType: 'audio/opus', extensions: ['opus', 'ogg']},
+  mp4: {mediaType: 'video/mp4', extensions: ['mp4', ...films]},
+  mov: {mediaType: 'video/quicktime', extensions: ['mov', ...films]},
+  '3gp': {mediaType: 'video/3gpp', extensions: ['3gp', ...films]},
 } satisfies Record<string, Kind>
 
 export type FileKind = keyof typeof kinds
@@ -32,7 +45,7 @@ export const kindWord = (mediaType: string): string =>
 
 /** The `accept` attribute of a file input: `.pdf,.docx,...` */
 export const acceptedFiles = (some: readonly FileKind[] = fileKinds): string =>
-  some.flatMap((kind) => kinds[kind].extensions.map((extension) => `.${extension}`)).join(',')
+  [...new Set(some.flatMap((kind) => kinds[kind].extensions.map((extension) => `.${extension}`)))].join(',')
 
 /** Kinds that a browser may show in its own window: pictures, which contain no script. */
 export const shownInline = new Set(['image/png', 'image/jpeg', 'image/webp'])

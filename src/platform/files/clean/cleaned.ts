@@ -1,0 +1,30 @@
+/** Not `isClean`: something may be left that tells of its maker. */
+export type Cleaned = {bytes: Buffer; isClean: boolean}
+
+/** It may change the bytes it is given. @throws when the file is damaged */
+export type Cleaner = (bytes: Buffer) => Cleaned | Promise<Cleaned>
+
+/** No real file has more; one made of millions of empty pieces would keep everybody waiting. */
+const mostPieces = 100_000
+
+/** @throws when a piece ends beyond the file, or is one too many */
+export function assertWithin(end: number, length: number, count: number): void {
+  if (end > length || count > mostPieces) throw new RangeError('damaged')
+}
+
+/** A RIFF file (WebP, WAV) with only the chunks of these names. */
+export function riffWith(bytes: Buffer, names: readonly string[]): Buffer {
+  const kept: Buffer[] = []
+  const length = Math.min(bytes.length, bytes.readUInt32LE(4) + 8)
+  for (let at = 12, count = 0; at + 8 <= length; count++) {
+    const size = bytes.readUInt32LE(at + 4)
+    assertWithin(at + 8 + size, length, count)
+    const end = at + 8 + size + (size % 2)
+    if (names.includes(bytes.toString('latin1', at, at + 4))) kept.push(bytes.subarray(at, end))
+    at = end
+  }
+  if (kept.length === 0) throw new RangeError('damaged')
+  const whole = Buffer.concat([bytes.subarray(0, 12), ...kept])
+  whole.writeUInt32LE(whole.length - 8, 4)
+  return whole
+}

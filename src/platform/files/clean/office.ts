@@ -1,0 +1,63 @@
+// Files of Word, Excel, PowerPoint and LibreOffice are packed anew, without their properties and authors.
+import {buffer} from 'node:stream/consumers'
+import {fromBufferPromise} from 'yauzl'
+import {ZipFile} from 'yazl'
+import {assertWithin, type Cleaned} from './cleaned.ts'
+import {cleanJpeg, cleanPng} from './pictures.ts'
+
+const mostInflated = 64 * 1024 * 1024
+const mostText = 8 * 1024 * 1024
+const mostParts = 2000
+
+/** Only their outermost element stays. */
+const emptied = /^(docProps\/(core|app|custom)|word\/people|meta|settings)\.xml$/
+
+/** These hold names within their text, or tell where the file has been. */
+const telling =
+  /^(xl|ppt)\/.*(comment|author|person|revision|connection|external|pivotCache)|^(customXml\/item\d|_xmlsignatures)/i
+
+/** The list of sources that Word writes into most documents. */
+const noSources = /<b:Sources\b[^<>]*(\/>|><\/b:Sources>)/
+
+const names = /(\s(?:\w{1,9}:)?(?:author|initials|userName|lastModifiedBy|refreshedBy))="[^"<]*"/g
+const days = /\s(?:w:date|w16\w{1,9}:dateUtc)="[^"<]*"/g
+const named = /(<(dc:creator|meta:creator-initials|loext:sender-initials|text:sender-initials|author)>)[^<]*/g
+const folder = /(<x15ac:absPath\s[^<>]{0,200}?url=)"[^"<]*"/g
+
+/** A place on somebody's computer, or in his account. */
+const ownPlace = /file:\/|\b[a-z]:\\|sharepoint\.com|docs\.live\.net/i
+
+function cleanPart(name: string, bytes: Buffer): Cleaned {
+  if (/\.jpe?g$/i.test(name)) return cleanJpeg(bytes)
+  if (/\.png$/i.test(name)) return cleanPng(bytes)
+  if (/printerSettings\d*\.bin$/.test(name)) return {bytes: Buffer.alloc(0), isClean: true}
+  if (name === 'mimetype' || bytes.length === 0) return {bytes, isClean: true}
+  const isText = /\.(xml|rels|rdf|vml)$/.test(name) && bytes.length <= mostText && !bytes.includes(0)
+  if (!isText) return {bytes, isClean: false}
+  const xml = bytes.toString()
+  const root = emptied.test(name) && /<[a-z][^<>]*?(?=\/?>)/i.exec(xml.slice(0, 4000))?.[0]
+  if (root) return {bytes: Buffer.from(`<?xml version="1.0" encoding="UTF-8"?>\n${root}/>`), isClean: true}
+  const rest = xml.replace(names, '$1=""').replace(days, '').replace(named, '$1').replace(folder, '$1""')
+  const tells = emptied.test(name) || (telling.test(name) && !noSources.test(rest.slice(0, 4000)))
+  return {bytes: Buffer.from(rest), isClean: !tells && !ownPlace.test(rest)}
+}
+
+export async function cleanOffice(given: Buffer): Promise<Cleaned> {
+  const zip = await fromBufferPromise(given, {lazyEntries: true})
+  if (zip.entryCount > mostParts) return {bytes: given, isClean: false}
+  const parts: (Cleaned & {name: string})[] = []
+  let inflated = 0
+  for await (const entry of zip.eachEntry()) {
+    // the reader stops a part that is larger than it says
+    inflated += entry.uncompressedSize
+    assertWithin(inflated, mostInflated, parts.length)
+    const name = entry.fileName
+    if (!name.endsWith('/'))
+      parts.push({name, ...cleanPart(name, await buffer(await zip.openReadStreamPromise(entry)))})
+  }
+  const packed = new ZipFile()
+  for (const {name, bytes} of parts)
+    packed.addBuffer(bytes, name, {mtime: new Date(1980, 0, 1), forceDosTimestamp: true, compress: name !== 'mimetype'})
+  packed.end()
+  return {bytes: await buffer(packed.outputStream), isClean: parts.every(({isClean}) => isClean)}
+}

@@ -1,0 +1,71 @@
+// A PDF points into itself by position, so what it says of its maker is overwritten with blanks where it stands.
+import {inflateSync} from 'node:zlib'
+import {assertWithin, type Cleaned} from './cleaned.ts'
+
+/** Comments, forms, signatures, other files, a program's own data, a password: none of these can be blanked. */
+const telling =
+  /\/(Encrypt|EmbeddedFiles?|Filespec|ByteRange|PieceInfo|PTEX\.FileName|Author|T|Fields\s{0,9}\[\s{0,9}\d+)(?![\w.])/
+
+const inPictures = ['Exif\0\0', 'Photoshop 3.0\0', 'ns.adobe.com/xap']
+
+const mostInflated = 8 * 1024 * 1024
+
+type Piece = {number: string; begin: number; end: number; stream: Buffer | null}
+
+export function cleanPdf(bytes: Buffer): Cleaned {
+  const text = bytes.toString('latin1')
+  const pieces = piecesOf(bytes, text)
+  const wordsOf = ({begin, end}: Piece) => bytes.toString('latin1', begin, end)
+  const numbered = Map.groupBy(pieces, ({number}) => number)
+  const pointedAt = (words: string, by: RegExp) => [...words.matchAll(by)].map(([, number = '']) => number)
+  // a set that grows while it is read: the values of the information may be objects of their own
+  const information = new Set(pointedAt(text, /\/Info\s{0,9}(\d{1,9})\s{1,9}\d{1,5}\s{1,9}R/g))
+  for (const number of information)
+    for (const piece of numbered.get(number) ?? []) {
+      const words = wordsOf(piece)
+      for (const other of pointedAt(words, /\b(\d{1,9})\s{1,9}\d{1,5}\s{1,9}R\b/g)) information.add(other)
+      bytes.fill(' ', piece.begin, piece.end).write(/^\s*<</.test(words) ? '<<>>' : '()', piece.begin)
+    }
+  let room = mostInflated
+  const isHarmless = (piece: Piece): boolean => {
+    const [words, {stream}] = [wordsOf(piece), piece]
+    if (stream && /\/Subtype\s{0,9}\/XML/.test(words)) {
+      stream.fill(' ')
+      bytes.write(words.replace(/\/Filter\s{0,9}(\/\w+|\[[^\]]{0,99}\])/, blanks), piece.begin, 'latin1')
+    }
+    if (!stream || !words.includes('/ObjStm')) return !telling.test(withoutTags(words))
+    const packed = inflateSync(stream, {maxOutputLength: room})
+    room -= packed.length
+    return !telling.test(withoutTags(packed.toString('latin1')))
+  }
+  const isClean =
+    pieces.filter(isHarmless).length === pieces.length &&
+    pieces.length > 0 &&
+    !text.includes('/Encrypt') &&
+    [...information].every((number) => numbered.has(number)) &&
+    !inPictures.some((mark) => bytes.includes(mark))
+  return {bytes, isClean}
+}
+
+const blanks = (found: string) => ' '.repeat(found.length)
+
+/** `/T` is who wrote a comment, but also the title of a part of a tagged document, which is often there and empty. */
+const withoutTags = (words: string) => words.replaceAll(/\/T\s{0,9}\(\)/g, '')
+
+/** Every object that is not packed, also those that a later saving replaced. `begin` to `end` is without its stream. */
+function piecesOf(bytes: Buffer, text: string): Piece[] {
+  const pieces: Piece[] = []
+  const [opening, closing] = [/\b(\d{1,9})\s{1,9}\d{1,5}\s{1,9}obj\b/g, /endobj|(?<=>>\s{0,9})stream\r?\n/g]
+  for (let found = opening.exec(text); found; found = opening.exec(text)) {
+    const begin = opening.lastIndex
+    closing.lastIndex = begin
+    const close = closing.exec(text)
+    const last = close?.[0] === 'endobj' ? close.index : text.indexOf('endstream', closing.lastIndex)
+    if (!close || last < 0) throw new RangeError('damaged')
+    assertWithin(last, text.length, pieces.length)
+    const stream = last === close.index ? null : bytes.subarray(closing.lastIndex, last)
+    pieces.push({number: found[1] ?? '', begin, end: close.index, stream})
+    opening.lastIndex = last
+  }
+  return pieces
+}

@@ -1,0 +1,67 @@
+// Pictures are put together anew from the pieces that draw them.
+import {assertWithin, type Cleaned, riffWith} from './cleaned.ts'
+
+const [exif, adobe, comment, scan, ending] = [0xe1, 0xee, 0xfe, 0xda, 0xd9]
+
+/** What follows the picture's end goes too: phones put further pictures and films there. */
+export function cleanJpeg(bytes: Buffer): Cleaned {
+  const kept = [bytes.subarray(0, 2)]
+  for (let at = 2, count = 0; bytes.readUInt8(at + 1) !== ending; count++) {
+    const marker = bytes.readUInt8(at + 1)
+    if (bytes[at] !== 0xff) throw new RangeError('damaged')
+    const head = marker === 0xff ? at + 1 : at + 2 + bytes.readUInt16BE(at + 2)
+    const end = marker === scan ? endOfScan(bytes, head) : head
+    assertWithin(end, bytes.length, count)
+    if (marker === exif) kept.push(...turnOf(bytes.subarray(at + 4, end)))
+    else if (marker < 0xe0 || (marker === adobe && end - at === 16)) kept.push(bytes.subarray(at, end))
+    else if (marker > 0xef && marker < comment) throw new RangeError('unknown')
+    at = end
+  }
+  return {bytes: Buffer.concat([...kept, Buffer.of(0xff, ending)]), isClean: true}
+}
+
+function endOfScan(bytes: Buffer, from: number): number {
+  for (let at = from; at < bytes.length - 1; at++) {
+    const next = bytes[at + 1] ?? 0
+    if (bytes[at] === 0xff && next !== 0 && (next < 0xd0 || next > 0xd7)) return at
+  }
+  throw new RangeError('damaged')
+}
+
+/** A segment that says nothing but how the phone was held; without it the picture would lie on its side. */
+function turnOf(segment: Buffer): Buffer[] {
+  if (segment.length < 16 || segment.toString('latin1', 0, 4) !== 'Exif') return []
+  const tiff = new DataView(segment.buffer, segment.byteOffset + 6, segment.length - 6)
+  const isLittle = segment[6] === 0x49
+  const first = tiff.getUint32(4, isLittle) + 2
+  const end = first > tiff.byteLength ? 0 : first + 12 * tiff.getUint16(first - 2, isLittle)
+  for (let at = first; at + 12 <= Math.min(end, tiff.byteLength); at += 12) {
+    const turn = tiff.getUint16(at + 8, isLittle)
+    if (tiff.getUint16(at, isLittle) === 0x0112 && turn >= 2 && turn <= 8)
+      return [Buffer.from(`ffe100224578696600004d4d002a0000000800010112000300000001000${turn}000000000000`, 'hex')]
+  }
+  return []
+}
+
+const drawing = ['IHDR', 'PLTE', 'tRNS', 'gAMA', 'cHRM', 'sRGB', 'IDAT', 'IEND']
+
+export function cleanPng(bytes: Buffer): Cleaned {
+  const kept = [bytes.subarray(0, 8)]
+  for (let at = 8, count = 0, name = ''; name !== 'IEND'; count++) {
+    const end = at + 12 + bytes.readUInt32BE(at)
+    assertWithin(end, bytes.length, count)
+    name = bytes.toString('latin1', at + 4, at + 8)
+    if (drawing.includes(name)) kept.push(bytes.subarray(at, end))
+    at = end
+  }
+  return {bytes: Buffer.concat(kept), isClean: true}
+}
+
+/** The flags for transparency and animation; the others announce what was taken out. */
+const drawingFlags = 0x12
+
+export function cleanWebp(given: Buffer): Cleaned {
+  const bytes = riffWith(given, ['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF'])
+  if (bytes.toString('latin1', 12, 16) === 'VP8X') bytes.writeUInt8(bytes.readUInt8(20) & drawingFlags, 20)
+  return {bytes, isClean: true}
+}

@@ -1,0 +1,65 @@
+// Sound and film without their tags.
+import {assertWithin, type Cleaned, riffWith} from './cleaned.ts'
+
+export const cleanWav = (bytes: Buffer): Cleaned => ({bytes: riffWith(bytes, ['fmt ', 'fact', 'data']), isClean: true})
+
+/** ID3 tags stand before and after the sound. Rarer kinds of tag are only noticed. */
+export function cleanMp3(given: Buffer): Cleaned {
+  let bytes = given
+  for (let count = 0; bytes.toString('latin1', 0, 3) === 'ID3'; count++) {
+    const size = bytes.subarray(6, 10).reduce((sum, byte) => sum * 128 + (byte & 0x7f), 0)
+    const end = 10 + size + (bytes.readUInt8(5) & 0x10 ? 10 : 0)
+    assertWithin(end, bytes.length, count)
+    bytes = bytes.subarray(end)
+  }
+  if (bytes.length > 128 && bytes.subarray(-128, -125).toString('latin1') === 'TAG') bytes = bytes.subarray(0, -128)
+  const tail = bytes.subarray(-256)
+  const hasOthers = ['APETAGEX', 'LYRICS', 'TAG+', '3DI\x04'].some((mark) => tail.includes(mark))
+  return {bytes, isClean: bytes[0] === 0xff && !hasOthers}
+}
+
+const holders = new Set(['moov', 'trak', 'mdia', 'minf', 'moof', 'traf'])
+const dated = new Set(['mvhd', 'tkhd', 'mdhd'])
+const playing = new Set(
+  'ftyp mdat edts tref tapt vmhd smhd nmhd gmhd dinf stbl mvex mfhd tfhd tfdt trun sbgp sgpd sdtp sidx mfra'.split(' '),
+)
+
+/**
+ * Whatever is not needed to play it becomes empty room of the same size, as the file points into itself. A track that
+ * is neither sound nor picture may hold the way that the phone went, in the midst of the film: that is not clean.
+ */
+export function cleanMp4(bytes: Buffer): Cleaned {
+  const tracks: string[] = []
+  let count = 0
+  function blank(name: string, at: number, body: Buffer, holder: string) {
+    if (dated.has(name)) body.fill(0, 4, body[0] === 1 ? 20 : 12)
+    else if (name === 'hdlr') {
+      if (holder === 'mdia') tracks.push(body.toString('latin1', 8, 12))
+      body.fill(0, 12)
+    } else if (!playing.has(name)) {
+      bytes.write('free', at + 4, 'latin1')
+      body.fill(0)
+    }
+  }
+  function walk(from: number, to: number, holder: string) {
+    let at = from
+    while (at + 8 <= to) {
+      const {name, begin, end} = boxAt(bytes, at, to)
+      assertWithin(end, to, count++)
+      if (holders.has(name)) walk(begin, end, name)
+      else blank(name, at, bytes.subarray(begin, end), holder)
+      at = end
+    }
+    bytes.fill(0, at, to)
+  }
+  walk(0, bytes.length, '')
+  return {bytes, isClean: tracks.length > 0 && tracks.every((track) => track === 'soun' || track === 'vide')}
+}
+
+function boxAt(bytes: Buffer, at: number, to: number) {
+  const size = bytes.readUInt32BE(at)
+  const begin = at + (size === 1 ? 16 : 8)
+  const end = size === 0 ? to : at + (size === 1 ? Number(bytes.readBigUInt64BE(at + 8)) : size)
+  if (end < begin) throw new RangeError('damaged')
+  return {name: bytes.toString('latin1', at + 4, at + 8), begin, end}
+}
