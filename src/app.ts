@@ -2,6 +2,7 @@ import Koa from 'koa'
 import {assets} from './platform/http/assets.ts'
 import {body} from './platform/http/body.ts'
 import type {State} from './platform/http/context.ts'
+import {doors} from './platform/http/doors.ts'
 import {failures} from './platform/http/failures.ts'
 import {sayFileLimit} from './platform/http/file-limit.ts'
 import {health} from './platform/http/health.ts'
@@ -23,6 +24,7 @@ export function createApp(parts: Parts): Koa<State> {
   app.use(failures(parts))
   if (parts.config.demo) app.use(onlyHere())
   app.use(sameOrigin(parts.config))
+  app.use(doors(parts))
   app.use(whoAsks(parts))
   app.use(body({fileMegabytes: uploadMegabytes}))
   for (const {passes} of parts.slices) if (passes) app.use(passes(parts))

@@ -50,11 +50,17 @@ export async function serve(config: Config, furnish?: (parts: Parts) => Promise<
   return address
 }
 
+/** On a slow phone line a recording of 25 MB takes longer than the usual five minutes. */
+const requestTimeout = 20 * 60_000
+
 function serverOf(config: Config, parts: Parts): Server {
   const answer = createApp(parts).callback()
-  if (!config.tls) return createServer(answer)
+  if (!config.tls) return createServer({requestTimeout}, answer)
   const {createServer: createTlsServer} = process.getBuiltinModule('node:https')
-  return createTlsServer({cert: readFileSync(config.tls.cert), key: readFileSync(config.tls.key)}, answer)
+  return createTlsServer(
+    {cert: readFileSync(config.tls.cert), key: readFileSync(config.tls.key), requestTimeout},
+    answer,
+  )
 }
 
 const hostOf = ({host}: Config) => (host.includes(':') ? `[${host}]` : host)

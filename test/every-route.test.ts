@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {demoPeople} from '../src/demo/people.ts'
 import {seedProvince} from '../src/demo/province.ts'
 import {can} from '../src/platform/access/ability.ts'
+import {doorsOf, routesBehind} from '../src/platform/http/doors.ts'
 import type {Router} from '../src/platform/http/router.ts'
 import {publicRoutesOf, routesOf} from '../src/platform/http/slice-routes.ts'
 import {accountIdOf, actorOfAccount} from '../src/platform/identity/index.ts'
@@ -58,7 +59,8 @@ const forms = onServer ? [json] : [{}, json]
 
 test.serial('every address is known to this test, with who may open it', async (t) => {
   const {parts} = house
-  const found = [...new Set([...methodsOf(await routesOf(parts)), ...methodsOf(publicRoutesOf(parts))])].sort()
+  const forStrangers = await Promise.all(doorsOf(parts).map((door) => routesBehind(door, parts)))
+  const found = [...new Set([await routesOf(parts), publicRoutesOf(parts), ...forStrangers].flatMap(methodsOf))].sort()
   t.deepEqual(found, Object.keys(addresses).sort())
 })
 

@@ -11,6 +11,7 @@ import {records} from './records.ts'
 import {worksHere} from './works-here.ts'
 
 export type {CheckOptions, CheckReport} from './check-steps.ts'
+export {provinceUnit} from './office-parameter.store.ts'
 
 export const checkAll = later(async () => (await import('./check.ts')).checkAll)
 export const numberInForce = later(async () => (await import('./number-in-force.ts')).numberInForce)

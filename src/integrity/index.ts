@@ -3,12 +3,14 @@ import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {tilesOf} from '../platform/tiles.ts'
 import {abilities} from './abilities.ts'
+import {unsealingTiles} from './complainant/complainant.store.ts'
 import {docketRecords} from './docket/docket.store.ts'
 import {complaintsAddress, disciplineMatter} from './docket/docket.ts'
 import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
 import {judgedDockets, judgedRecords} from './judged/judged.ts'
 import {ownTiles} from './own/own.tiles.ts'
+import {reportDoor} from './report/report.door.ts'
 import {integrityTies} from './ties.ts'
 
 export const integrity: Slice = {
@@ -17,6 +19,7 @@ export const integrity: Slice = {
   ties: integrityTies,
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
   records: {...docketRecords, ...judgedRecords},
+  door: {...reportDoor, read: async () => (await import('./report/report.routes.ts')).reportRoutes},
   judged: judgedDockets,
   nav: [
     {
@@ -30,6 +33,7 @@ export const integrity: Slice = {
   tiles: tilesOf(
     admissionTiles,
     ownTiles,
+    unsealingTiles,
     later(async () => (await import('./clock/my-work.ts')).clockTiles),
   ),
   tasks: later(async () => (await import('./clock/my-work.ts')).clockTasks),

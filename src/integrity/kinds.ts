@@ -2,6 +2,8 @@
 import {accusedDied, accusedLeft, accusedMoved} from './branch/accused.ts'
 import {findingReceived, reviewAnswered, reviewAsked} from './branch/finding.ts'
 import {manifest} from './branch/manifest.ts'
+import {added, told} from './complainant/told.ts'
+import {takenOver} from './complaint/taken-over.ts'
 import {note} from './docket/note.ts'
 import {postStated} from './power/post.ts'
 import {groundsDecided} from './screening/grounds.ts'
@@ -12,6 +14,9 @@ import type {StepKind} from './step/step.ts'
 
 export const kinds: readonly StepKind[] = [
   // taking in
+  takenOver,
+  told,
+  added,
 
   // screening
   postStated,

@@ -1,5 +1,7 @@
 import type {DefinePages} from '../platform/slice.ts'
 import {clockRoutes} from './clock/clock.routes.ts'
+import {complainantRoutes} from './complainant/complainant.routes.ts'
+import {complaintRoutes} from './complaint/complaint.routes.ts'
 import {docketRoutes} from './docket/docket.routes.ts'
 import {listRoutes} from './docket/list/list.routes.ts'
 import {peopleRoutes} from './docket/people/people.routes.ts'
@@ -15,4 +17,6 @@ export const routes: DefinePages = (router, parts) => {
   stepRoutes(router, parts)
   clockRoutes(router, parts)
   judgedRoutes(router, parts)
+  complaintRoutes(router, parts)
+  complainantRoutes(router, parts)
 }

@@ -1,6 +1,7 @@
 // What stands on the page of a docket beside the complaint and its steps.
 import {registerSection} from './branch/accused.page.ts'
 import {clockSection} from './clock/clock.page.ts'
+import {complainantSection} from './complainant/complainant.page.ts'
 import type {Sections} from './docket/docket.page.ts'
 import {peopleSection} from './docket/people/people.page.ts'
 import type {Reading, Section} from './docket/section.ts'
@@ -13,7 +14,7 @@ const top: Section[] = [governorSection, registerSection]
 /** Between what is next and the complaint. */
 const main: Section[] = [clockSection, similarSection, joinedSection]
 
-const aside: Section[] = [powerSection, peopleSection]
+const aside: Section[] = [powerSection, complainantSection, peopleSection]
 
 export async function sectionsOf(reading: Reading): Promise<Sections> {
   const shown = async (sections: Section[]) =>

@@ -1,5 +1,5 @@
 // The installation's keys: made on the first start, kept in a file only this program may read.
-import {randomBytes} from 'node:crypto'
+import {hkdfSync, randomBytes} from 'node:crypto'
 import {chmodSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs'
 import {dirname} from 'node:path'
 
@@ -22,6 +22,10 @@ export function readKeys(file: string): Keys {
     throw new Error(`SECRET_FILE ${file} does not hold this installation's keys; put back the file of the first start`)
   return {field, index, file: fileKey}
 }
+
+/** A key for one purpose alone. It is derived, so that key files and backups from before that purpose hold it too. */
+export const keyFor = ({field}: Pick<Keys, 'field'>, purpose: string): Buffer =>
+  Buffer.from(hkdfSync('sha256', field, '', `mukda ${purpose}`, 32))
 
 function readIfThere(file: string): string | null {
   try {

@@ -10,6 +10,7 @@ import type {Reader} from './db/database.ts'
 import type {PaperKind} from './decision/paper.ts'
 import type {PaperForm} from './documents/index.ts'
 import type {State} from './http/context.ts'
+import type {Door} from './http/doors.ts'
 import type {Render} from './http/render.ts'
 import type {Router} from './http/router.ts'
 import type {JobRunner} from './jobs/job.ts'
@@ -180,6 +181,7 @@ export type Slice = {
   passes?(parts: Parts): Middleware<State>
   /** Routes that can be used without signing in. */
   publicRoutes?: DefinePages
+  door?: Door
   /**
    * Pages for people who are signed in, by the first words of their addresses. Their code is loaded when one of them is
    * first opened, so that it delays no start and takes no memory until then.

@@ -16,6 +16,18 @@ export const integrityAddresses: Record<string, May> = {
   ...form('/integrity/dockets/:id/steps/:step/number'),
 
   // taking in
+  ...form('/integrity/complaints/new', ['hr-head', 'hr-officer', 'head-of-office']),
+  ...form('/integrity/dockets/:id/complainant/custodian'),
+  ...form('/integrity/dockets/:id/complainant/opening'),
+  'POST /integrity/dockets/:id/complainant/noted': byDocket,
+  'GET /integrity/dockets/:id/complainant/files/:file': byDocket,
+  'POST /integrity/dockets/:id/complainant/:complainant/receipt': byDocket,
+  'POST /integrity/dockets/:id/complainant/:complainant/code': byDocket,
+  ...form('/report', 'public'),
+  ...form('/report/follow', 'public'),
+  ...form('/report/follow/words', 'public'),
+  ...form('/report/follow/files', 'public'),
+  'POST /report/follow/end': 'public',
 
   // lists, people and secrecy
   'GET /integrity/complaints': hasLists,

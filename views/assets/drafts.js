@@ -5,7 +5,7 @@ const fields = 'form:not([data-autosave]) textarea[data-draft]'
 
 const keyOf = ({name, form}) => {
   const hidden = [...form.querySelectorAll('input[type="hidden"]')]
-    .filter(({name}) => name !== 'version' && name !== 'submission')
+    .filter(({name}) => !['version', 'submission', 'ticket'].includes(name))
     .map(({name, value}) => `${name}=${value}`)
   return ['draft', person, form.getAttribute('action') ?? location.pathname, ...hidden, name].join(' ')
 }

@@ -5,7 +5,7 @@ const flash = sessionStorage.getItem(kept)
 if (flash !== null) {
   sessionStorage.removeItem(kept)
   const said = new DOMParser().parseFromString(flash, 'text/html').body.firstElementChild
-  if (said && !document.querySelector('.flash')) document.querySelector('.page-head')?.before(said)
+  if (said && !document.querySelector('.flash')) document.querySelector('.page-head, .plain-card > h1')?.before(said)
 }
 
 const partsOf = (form) => ({

@@ -28,6 +28,8 @@ const posts: Record<Desk, RegExp> = {
   governor: /(?<!รอง)(ผู้ว่า|ผวจ)/,
 }
 
+export const namesPost = (against: string | null, desk: Desk): boolean => posts[desk].test(searchText(against ?? ''))
+
 /** The same few people are sought in thousands of dockets. */
 const sought = new WeakMap<Somebody, string>()
 

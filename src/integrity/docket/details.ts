@@ -51,6 +51,7 @@ export type Details = {
   note: Nothing
   evidence: Nothing
 
+  'taken-over': Nothing
   added: Nothing
   told: {what: 'receipt' | 'progress' | 'result'}
 

@@ -1,5 +1,5 @@
 // A docket (แฟ้มเรื่องร้องเรียน) is the secret file of one complaint, from the letter to the last appeal.
-import {randomInt} from 'node:crypto'
+import {drawSigns} from '../../platform/door/receipt-code.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 
@@ -61,11 +61,5 @@ export const docketStates = [
 export type DocketState = (typeof docketStates)[number]
 
 export const isEnd = (state: DocketState): boolean => docketStates.indexOf(state) >= docketStates.indexOf('final')
-
-/** Without signs that are mistaken for each other. */
-const signs = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
-
-export const drawSigns = (count: number): string =>
-  Array.from({length: count}, () => signs[randomInt(signs.length)]).join('')
 
 export const newReference = (receivedOn: Day): string => `${fiscalYearOf(receivedOn)}-${drawSigns(7)}`

@@ -75,7 +75,8 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], hasF
   const refuse: Refuse = (field, key, values) => void problems.push({field, message: values ? {key, values} : {key}})
   const given = {onDay: at.today, letter: null, words: null, ...answers} as ask.Answers<ask.Asks> & Shared
   const {onDay, letter, words} = given
-  const earliest = kind.earliest?.(at) ?? at.docket.receivedOn
+  // what came after office hours counts as received on a day that is still to come
+  const earliest = kind.earliest?.(at) ?? (at.docket.receivedOn < at.today ? at.docket.receivedOn : at.today)
   if (onDay > at.today) refuse('onDay', 'docket.problem.notYet')
   if (onDay < earliest && !kind.signed) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
   if (kind.files === 'required' && !hasFiles) refuse('files', 'docket.problem.noFile')

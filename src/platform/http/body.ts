@@ -15,16 +15,23 @@ export const body = ({fileMegabytes}: Limits): Middleware<State> =>
   }
 
 async function read(ctx: ParameterizedContext<State>, fileMegabytes: number): Promise<void> {
-  const kind = ctx.is('urlencoded', 'json', 'multipart')
-  // files are held in memory while they are read, so only people who are signed in may send them
-  if (kind === 'multipart' && !ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
-  if (kind === 'multipart') {
-    const {readMultipart} = await import('./multipart.ts')
-    Object.assign(ctx.state, await readMultipart(ctx, fileMegabytes))
-    ctx.res.once('finish', () => {
-      for (const {bytes} of ctx.state.uploads) release(bytes)
-    })
-  } else if (kind === 'json') ctx.state.body = fromJson(await readText(ctx))
+  if (!ctx.is('multipart')) return readFields(ctx)
+  // files are held in memory while they are read: strangers send them only through a door, which has room for a few
+  if (!ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
+  await readFiles(ctx, fileMegabytes)
+}
+
+export async function readFiles(ctx: ParameterizedContext<State>, megabytes: number): Promise<void> {
+  const {readMultipart} = await import('./multipart.ts')
+  Object.assign(ctx.state, await readMultipart(ctx, megabytes))
+  ctx.res.once('finish', () => {
+    for (const {bytes} of ctx.state.uploads) release(bytes)
+  })
+}
+
+export async function readFields(ctx: ParameterizedContext<State>): Promise<void> {
+  const kind = ctx.is('urlencoded', 'json')
+  if (kind === 'json') ctx.state.body = fromJson(await readText(ctx))
   else if (kind === 'urlencoded') ctx.state.body = fromForm(await readText(ctx))
   else if (ctx.request.length) throw new Refusal('bad-request', {key: 'refusal.bodyKind'})
 }
@@ -32,10 +39,15 @@ async function read(ctx: ParameterizedContext<State>, fileMegabytes: number): Pr
 async function readText(ctx: Context): Promise<string> {
   const chunks: Buffer[] = []
   let size = 0
-  for await (const chunk of ctx.req as AsyncIterable<Buffer>) {
-    size += chunk.length
-    if (size > textLimit) throw tooLarge(1)
-    chunks.push(chunk)
+  try {
+    for await (const chunk of ctx.req as AsyncIterable<Buffer>) {
+      size += chunk.length
+      if (size > textLimit) throw tooLarge(1)
+      chunks.push(chunk)
+    }
+  } catch (error) {
+    // a line that breaks is no fault of the program
+    throw error instanceof Refusal ? error : new Refusal('bad-request', {key: 'refusal.badRequest'})
   }
   return Buffer.concat(chunks).toString('utf8')
 }

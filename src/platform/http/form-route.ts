@@ -31,7 +31,7 @@ export type FormRoute = {
   submit(ctx: Ctx): Promise<Done | null>
 }
 
-const fresh: Given = {values: null, problems: [], refused: null, detail: {}, status: 200}
+export const fresh: Given = {values: null, problems: [], refused: null, detail: {}, status: 200}
 
 export function formRoute(router: Routes, route: FormRoute): void {
   router.get(route.path, (ctx) => route.show(ctx as Ctx, fresh))

@@ -44,11 +44,15 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
       ctx.req.resume()
       reject(refusal)
     }
+    const broken = () => stop(new Refusal('bad-request', {key: 'refusal.bodyMultipart'}))
     const parser = parserOf(ctx, megabytes, stop)
+    if (ctx.req.destroyed) return broken()
+    ctx.req.once('close', () => ctx.req.readableEnded || broken())
     // a form may hold several files, so its length tells only when it is more than all of them may have
     if (ctx.request.length > (mostFiles + 1) * megabytes * 1024 * 1024) return stop(tooLarge(megabytes))
     parser.on('field', (name, value, _nameCut, valueCut) => (valueCut ? stop(tooLarge(1)) : add(fields, name, value)))
     parser.on('file', (field, stream, name) => {
+      stream.on('error', broken)
       if (name && ++files > mostFiles) {
         beyond.push({field, name})
         stream.resume()
@@ -66,7 +70,7 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
       const unread = large.length > 0 ? overLimit(large, megabytes) : beyond.length > 0 ? tooMany(beyond) : null
       resolve(unread ? {body: fields, uploads: [], unread} : {body: fields, uploads})
     })
-    parser.on('error', () => stop(new Refusal('bad-request', {key: 'refusal.bodyMultipart'})))
+    parser.on('error', broken)
     ctx.req.pipe(parser)
   })
 }

@@ -81,7 +81,15 @@ export function logged(parts: Pick<Parts, 'log'>): Middleware<State> {
       await next()
     } finally {
       const ms = Math.round(performance.now() - start)
-      parts.log.debug({id: ctx.state.requestId, method: ctx.method, path: loggedPath(ctx.path), status: ctx.status, ms})
+      // a stranger's request has no id, and no line
+      if (ctx.state.requestId)
+        parts.log.debug({
+          id: ctx.state.requestId,
+          method: ctx.method,
+          path: loggedPath(ctx.path),
+          status: ctx.status,
+          ms,
+        })
     }
   }
 }

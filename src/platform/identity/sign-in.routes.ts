@@ -1,4 +1,5 @@
 import type {Ctx} from '../http/context.ts'
+import {doorsOf} from '../http/doors.ts'
 import {formModel} from '../http/form.ts'
 import {actionRoute, type Done, formRoute, type Given} from '../http/form-route.ts'
 import {show, wordsFor} from '../http/page.ts'
@@ -63,7 +64,11 @@ async function signInPage(ctx: Ctx, parts: Parts, given: Given) {
     given.problems,
     t,
   )
+  const doors = []
+  for (const {under, label, isOpen} of doorsOf(parts))
+    if (await isOpen(parts)) doors.push({label: t(label), href: `/${under}`})
   return {
+    doors,
     title: t('identity.signIn.title'),
     crumbs: [],
     form,

@@ -4,7 +4,7 @@ import {newId} from '../ids.ts'
 import type {Translate} from '../messages/index.ts'
 import type {Day} from '../thai/day.ts'
 import {actorWords} from '../trail/words.ts'
-import {definitionOf, type SettingKey, settingKeys} from './setting.ts'
+import {definitionOf, type SettingKey, settingKeys, switched} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
 const words = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
@@ -12,6 +12,7 @@ const words = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
 /** A value as people read it, with its unit. */
 export function settingValue(key: SettingKey, value: unknown, t: Translate): string {
   if (Array.isArray(value)) return value.join(' · ')
+  if (definitionOf(key).kind === 'switch') return t(`setting.switch.${value}`)
   return definitionOf(key).kind === 'number' ? t(words(key, 'unit'), {count: Number(value)}) : String(value)
 }
 
@@ -88,6 +89,8 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, g
 export const refusedCallout = ({refused}: Given, t: Translate) =>
   refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []}
 
+const fieldKinds = {number: 'number', text: 'text', list: 'textarea', switch: 'radios', time: 'text'} as const
+
 function settingForm(key: SettingKey, value: string, version: number, given: Given, t: Translate): FormModel {
   const definition = definitionOf(key)
   return formModel(
@@ -97,10 +100,13 @@ function settingForm(key: SettingKey, value: string, version: number, given: Giv
       fields: [
         {
           name: 'value',
-          kind: definition.kind === 'list' ? 'textarea' : definition.kind,
+          kind: fieldKinds[definition.kind],
           label: words(key, 'label'),
           help: words(key, 'help'),
           ...(definition.kind === 'text' ? {max: definition.max} : {}),
+          ...(definition.kind === 'switch' && {
+            options: switched.map((value) => ({value, label: settingValue(key, value, t)})),
+          }),
         },
         {name: 'from', kind: 'date', label: 'setting.from', help: 'setting.fromHelp', optional: true},
         {name: 'to', kind: 'date', label: 'setting.to', help: 'setting.toHelp', optional: true},

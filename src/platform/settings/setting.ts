@@ -1,17 +1,22 @@
 // The settings that an office may change. Only what the program really uses belongs here.
 import {z} from 'zod'
-import {optionalThaiDate, optionalWholeNumber, requiredText, wholeNumber, words} from '../http/fields.ts'
+import {choice, optionalThaiDate, optionalWholeNumber, requiredText, wholeNumber, words} from '../http/fields.ts'
+import {readClockTime} from '../thai/clock-time.ts'
 import type {Day} from '../thai/day.ts'
 
 type NumberSetting = {kind: 'number'; default: number; min: number; max: number}
 type TextSetting = {kind: 'text'; default: string; max: number}
 /** Lines of text in order, of at most `max` characters each. */
 type ListSetting = {kind: 'list'; default: string[]; max: number}
-export type SettingDefinition = NumberSetting | TextSetting | ListSetting
+/** `switch`: `on` or `off`. `time`: of the day, `HH:MM`. */
+type WordSetting = {kind: 'switch' | 'time'; default: string}
+export type SettingDefinition = NumberSetting | TextSetting | ListSetting | WordSetting
 
 /** All settings by key. Their texts are the messages `setting.known.<key>`: label, help, and a unit for numbers. */
 export const knownSettings = {
   'office.name': {kind: 'text', default: 'สำนักงานจังหวัด', max: 120},
+  'office.closesAt': {kind: 'time', default: '16:30'},
+  'report.open': {kind: 'switch', default: 'off'},
   'files.megabytes': {kind: 'number', default: 25, min: 1, max: 60},
   'imports.keptDays': {kind: 'number', default: 30, min: 1, max: 365},
   'imports.movedRows': {kind: 'number', default: 50, min: 0, max: 100_000},
@@ -75,9 +80,14 @@ export const definitionOf = (key: SettingKey): SettingDefinition => knownSetting
 /** The version a person saw; the form of a setting that was never changed sends none. */
 export const seenVersion = () => optionalWholeNumber(0, Number.MAX_SAFE_INTEGER).transform((version) => version ?? 0)
 
+export const switched = ['on', 'off'] as const
+
 const saidValue = (definition: SettingDefinition) => {
   if (definition.kind === 'number') return wholeNumber(definition.min, definition.max)
-  return definition.kind === 'list' ? words(definition.max) : requiredText(definition.max)
+  if (definition.kind === 'list') return words(definition.max)
+  if (definition.kind === 'text') return requiredText(definition.max)
+  if (definition.kind === 'switch') return choice(switched)
+  return requiredText(20).transform(readClockTime).pipe(z.string('setting.problem.time'))
 }
 
 /** The schema for the form of a setting. */

@@ -1,0 +1,52 @@
+// Who sent a complaint. It is kept apart from the docket, under a key that opens nothing else.
+import {seal, unseal} from '../../platform/encryption.ts'
+import {type Keys, keyFor} from '../../platform/secrets.ts'
+import {bareName} from '../../platform/thai/same-name.ts'
+import {docketAddress} from '../docket/docket.ts'
+import type {ComplainantTable} from './tables.ts'
+
+/** Of the files on the sealed side. */
+export const complainantSubject = 'Complainant'
+
+export const reportAddress = '/report'
+export const followAddress = `${reportAddress}/follow`
+export const sealedAddress = (docketId: string, below: string): string =>
+  `${docketAddress(docketId)}/complainant/${below}`
+
+export const identityParts = ['name', 'address', 'phone', 'email', 'nationalId'] as const
+export type Identity = Record<(typeof identityParts)[number], string | null>
+
+/** After an opening the custodian can fetch the sealed files, and replace a code, for so long. */
+export const openMinutes = 15
+
+export function complainantKeys(keys: Keys): Keys {
+  const own = keyFor(keys, 'complainant')
+  return {...keys, field: own, file: own}
+}
+
+export const sealIdentity = (keys: Keys, id: string, identity: Identity): string =>
+  seal(complainantKeys(keys), `complainant ${id}`, JSON.stringify(identity))
+
+/** Null when he gave none, or when the key file is no longer the one it was sealed with. */
+export function identityOf(keys: Keys, {id, identitySealed}: ComplainantTable): Identity | null {
+  try {
+    return identitySealed === null
+      ? null
+      : JSON.parse(unseal(complainantKeys(keys), `complainant ${id}`, identitySealed))
+  } catch {
+    return null
+  }
+}
+
+/** Anything shorter could be an ordinary word or number. */
+const shortest = 7
+
+/** A text for the docket, without the writer's own full name, address and numbers, however they are spaced. */
+export function withoutWriter(text: string, identity: Identity | null): string {
+  if (identity === null) return text
+  const patterns = Object.values({...identity, name: bareName(identity.name ?? '')})
+    .map((part) => [...(part ?? '').replace(/[\s-]/g, '')])
+    .filter((signs) => signs.length >= shortest)
+    .map((signs) => signs.map((sign) => sign.replace(/[\\^$.*+?()[\]{}|]/, '\\$&')).join('[\\s-]{0,3}'))
+  return patterns.length > 0 ? text.replace(new RegExp(patterns.join('|'), 'gi'), '[ผู้ร้อง]') : text
+}

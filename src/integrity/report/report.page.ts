@@ -1,0 +1,106 @@
+// What strangers are shown. Nothing here comes from a docket but its number, its day, and what was written for them.
+import type {Reader} from '../../platform/db/database.ts'
+import {mostAtOnce} from '../../platform/door/strangers-files.ts'
+import type {Visit} from '../../platform/door/visit.ts'
+import {acceptedFiles} from '../../platform/files/index.ts'
+import {type FieldDefinition, formModel} from '../../platform/http/form.ts'
+import type {Given} from '../../platform/http/form-route.ts'
+import {refusedNotice} from '../../platform/identity/index.ts'
+import {newId} from '../../platform/ids.ts'
+import type {Translate} from '../../platform/messages/index.ts'
+import type {ComplainantTable} from '../complainant/tables.ts'
+import {letterFields, longest, namedField} from '../complaint/letter.ts'
+import {dossiersOf} from '../docket/docket.store.ts'
+import {isEnd} from '../docket/docket.ts'
+import {ever} from '../docket/standing.ts'
+import type {DocketTable} from '../docket/tables.ts'
+import {docketsOnWay} from './report.actions.ts'
+
+const formOf = (fields: FieldDefinition[], given: Given | null, t: Translate, submission: string | null = null) =>
+  formModel({fields, submission}, given?.values ?? {}, given?.problems ?? [], t)
+
+export function reportPage(office: string, ticket: string, given: Given, t: Translate) {
+  const {matter, writer} = letterFields('publicReport', t)
+  const form = formOf([...matter, ...writer], given, t)
+  return {title: t('publicReport.title'), crumbs: [], office, ticket, form, refused: refusedNotice(given, t)}
+}
+
+export function codePage(given: Given, t: Translate) {
+  const field = {name: 'code', kind: 'text', label: 'publicReport.code.one', max: 60, autocomplete: 'off'} as const
+  return {
+    title: t('publicReport.follow'),
+    crumbs: [],
+    form: formOf([field], given, t),
+    refused: refusedNotice(given, t),
+  }
+}
+
+/** Five words for some thirty states: which of them it is would tell what becomes of an official. */
+function progressOf({state, caseOn}: DocketTable) {
+  if (state === 'handed-over') return 'sentOn'
+  if (isEnd(state)) return 'ended'
+  if (state === 'received') return 'received'
+  return caseOn === null ? 'screening' : 'underWay'
+}
+
+/** What was told in his own docket; of one that it was joined to, the result. */
+async function toldOn(db: Reader, way: DocketTable[], t: Translate) {
+  return (await dossiersOf(db, way)).flatMap((dossier, at) =>
+    ever({...dossier, who: null}, 'told')
+      .filter(({details}) => at === 0 || details.what === 'result')
+      .map(({onDay, details, words}) => ({onDay, what: t(`complainant.what.${details.what}`), words})),
+  )
+}
+
+export type Following = {sender: ComplainantTable; visit: Visit; megabytes: number}
+
+/** `sent`: which of its two forms came back. */
+export async function progressPage(
+  db: Reader,
+  {sender, visit, megabytes}: Following,
+  sent: {form: 'words' | 'files' | null; given: Given},
+  t: Translate,
+) {
+  const way = await docketsOnWay(db, sender.docketId)
+  const [own, now] = [way[0], way.at(-1)] as [DocketTable, DocketTable]
+  const progress = progressOf(now)
+  const elsewhere = own.desk === null ? 'nobody' : sender.namesGovernor === 1 ? 'governor' : null
+  const words: FieldDefinition[] = [
+    {name: 'words', kind: 'textarea', label: 'publicReport.field.words', help: 'publicReport.help.what', max: longest},
+    namedField(t),
+  ]
+  const files: FieldDefinition[] = [
+    {
+      name: 'files',
+      kind: 'file',
+      label: 'publicReport.field.files',
+      help: 'publicReport.help.files',
+      values: {together: mostAtOnce(megabytes)},
+      multiple: true,
+      accept: acceptedFiles(),
+    },
+    {name: 'showsWriter', kind: 'checkbox', label: 'publicReport.field.showsWriter', optional: true},
+  ]
+  const givenTo = (form: string) => (sent.form === form ? sent.given : null)
+  return {
+    title: t(visit.isNew ? 'publicReport.received' : 'publicReport.follow'),
+    crumbs: [],
+    code: visit.isNew ? visit.code : null,
+    reference: own.reference,
+    receivedOn: own.receivedOn,
+    progress,
+    progressWords: t(`publicReport.progress.${progress}`),
+    elsewhere: elsewhere && {
+      tone: 'attention',
+      title: t(`publicReport.elsewhere.${elsewhere}`),
+      text: t('publicReport.elsewhere.where'),
+      items: [],
+    },
+    told: await toldOn(db, way, t),
+    refused: refusedNotice(sent.given, t),
+    isOpen: !isEnd(now.state),
+    // what he typed comes back even when it can no longer be added
+    words: isEnd(now.state) && sent.form !== 'words' ? null : formOf(words, givenTo('words'), t, newId()),
+    files: formOf(files, givenTo('files'), t, newId()),
+  }
+}

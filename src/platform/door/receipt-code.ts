@@ -1,0 +1,24 @@
+// The code with which somebody without an account follows what he sent. Only its keyed hash is stored.
+import {randomInt} from 'node:crypto'
+import {blindIndex} from '../encryption.ts'
+import type {Keys} from '../secrets.ts'
+import {arabicDigits} from '../thai/digits.ts'
+
+/** Without signs that are mistaken for each other. */
+const signs = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
+
+export const drawSigns = (count: number): string =>
+  Array.from({length: count}, () => signs[randomInt(signs.length)]).join('')
+
+/** Twenty signs: 98 bits. */
+export const newReceiptCode = (): string => Array.from({length: 5}, () => drawSigns(4)).join('-')
+
+/** The same however the code was typed: in small letters, in Thai digits, with or without its dashes. */
+export const receiptHash = (keys: Pick<Keys, 'index'>, typed: string): string =>
+  blindIndex(
+    keys,
+    'receipt code',
+    arabicDigits(typed)
+      .toUpperCase()
+      .replace(/[^0-9A-Z]/g, ''),
+  )
