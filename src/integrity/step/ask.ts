@@ -23,7 +23,7 @@ export type Ask<T = unknown> = {
 }
 
 export type Asks = Record<string, Ask>
-export type Answers<A extends Asks> = {[Name in keyof A]: A[Name] extends Ask<infer T> ? T : never}
+export type Answers<A extends Asks> = {[Name in keyof A]: NonNullable<A[Name]> extends Ask<infer T> ? T : never}
 
 type More = Partial<Ask['field']> & Pick<Ask, 'first'>
 

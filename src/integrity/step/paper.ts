@@ -7,7 +7,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {docketById, stepById} from '../docket/docket.store.ts'
 import {docketAddress} from '../docket/docket.ts'
 import type {Said} from '../docket/dossier.ts'
-import type {AccusedTable, StepTable} from '../docket/tables.ts'
+import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
 import type {StepPaper} from './step.ts'
 
 /** Official papers are in Thai for every reader. */
@@ -38,13 +38,14 @@ export type KeptPaper = StepPaper & {office: string}
 
 const dots = (count: number) => '.'.repeat(count)
 
+type Signed = Pick<StepTable, 'typed' | 'signature' | 'recordedByName'>
 type Signer = {above: string; lines: string[]}
 
 /** A memorandum to somebody who decides is signed by its writer, and by him beneath. */
 const decides = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
 
 /** Who signs, in rows: those of a committee two beside each other. */
-function signaturesOf(step: StepTable, {form, to = '', signers = [], office}: KeptPaper) {
+function signaturesOf(step: Signed, {form, to = '', signers = [], office}: KeptPaper) {
   const isSubmitted = step.typed !== null
   const pen = [`(${' '.repeat(46)})`, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
   const lines = step.signature === null ? pen : (JSON.parse(step.signature) as string[])
@@ -61,30 +62,36 @@ function signaturesOf(step: StepTable, {form, to = '', signers = [], office}: Ke
 
 const provinceOf = (office: string) => office.replace(/^สำนักงาน/, '')
 
-async function draw(db: Reader, stepId: string) {
-  const step = await stepById(db, stepId)
-  if (!step?.paper) return null
-  const paper = JSON.parse(step.paper) as KeptPaper
+function sheetOf(docket: DocketTable, paper: KeptPaper, step: Signed & Partial<StepTable>) {
   const {form, title, to = '', refers = null, enclosed = null, office, opening, blocks, closing} = paper
   const draft = step.state === 'proposed' || step.state === 'returned'
-  const model = {
+  return {
     title,
     crumbs: [],
-    back: docketAddress(step.docketId),
+    back: docketAddress(docket.id),
     is: {order: form === 'order', letter: form === 'letter', memo: form === 'memo', record: form === 'record'},
     draft,
-    reference: (await docketById(db, step.docketId)).reference,
+    reference: docket.reference,
     from: office,
     province: provinceOf(office),
     to,
     refers,
     enclosed,
-    letter: step.letter,
-    date: draft ? dots(40) : longDay(step.onDay),
+    letter: step.letter ?? null,
+    date: draft || !step.onDay ? dots(40) : longDay(step.onDay),
     document: shownDocument({opening, blocks, closing}),
     signatures: signaturesOf(step, paper),
   }
-  return {model, named: []}
+}
+
+/** A paper to be filled in with a pen, before there is a step. */
+export const blankSheet = (docket: DocketTable, paper: KeptPaper) =>
+  sheetOf(docket, paper, {typed: null, signature: null, recordedByName: ''})
+
+async function draw(db: Reader, stepId: string) {
+  const step = await stepById(db, stepId)
+  if (!step?.paper) return null
+  return {model: sheetOf(await docketById(db, step.docketId), JSON.parse(step.paper), step), named: []}
 }
 
 export const stepPaper: PaperForm = {

@@ -1,7 +1,7 @@
 // The form of a step: its own questions between the fields that many steps share.
 import {z} from 'zod'
 import {acceptedFiles} from '../../platform/files/index.ts'
-import type {State} from '../../platform/http/context.ts'
+import type {State, Upload} from '../../platform/http/context.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
 import {zodProblems} from '../../platform/http/zod-problems.ts'
 import type {Translate} from '../../platform/messages/index.ts'
@@ -68,18 +68,18 @@ export async function readAsks(asks: ask.Asks, body: State['body']) {
 }
 
 /** Reads a submitted step. @throws Refusal invalid, with all its problems */
-export async function readStep(kind: StepKind, at: At, body: State['body'], hasFiles: boolean) {
+export async function readStep(kind: StepKind, at: At, body: State['body'], uploads: readonly Upload[]) {
   const asks = await asksOf(kind, at)
   const {answers, problems} = await readAsks(asks, body)
   const isReadable = problems.every(({field}) => sharedNames.includes(field))
   const refuse: Refuse = (field, key, values) => void problems.push({field, message: values ? {key, values} : {key}})
-  const given = {onDay: at.today, letter: null, words: null, ...answers} as ask.Answers<ask.Asks> & Shared
+  const given = {onDay: at.today, letter: null, words: null, ...answers, uploads} as ask.Answers<ask.Asks> & Shared
   const {onDay, letter, words} = given
   // what came after office hours counts as received on a day that is still to come
   const earliest = kind.earliest?.(at) ?? (at.docket.receivedOn < at.today ? at.docket.receivedOn : at.today)
   if (onDay > at.today) refuse('onDay', 'docket.problem.notYet')
   if (onDay < earliest && !kind.signed) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
-  if (kind.files === 'required' && !hasFiles) refuse('files', 'docket.problem.noFile')
+  if (kind.files === 'required' && uploads.length === 0) refuse('files', 'docket.problem.noFile')
   if (!isReadable) throw invalid(problems)
   const draft = {kind: kind.kind, onDay, letter, words, details: await kind.details(at, given, refuse)} as Draft
   problems.push(...((await kind.problems?.(at, draft)) ?? []))

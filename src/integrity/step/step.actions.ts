@@ -50,10 +50,14 @@ export async function takeStep(work: Work, parts: Parts, taken: Taken): Promise<
   const dossier = await holdDocket(work, docketId, kind.by)
   const at = atWork(work, parts, dossier, whoOf(kind, dossier, accusedId)?.id)
   if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
-  const {draft, given, said, typed} = await readStep(kind, at, body, uploads.length > 0)
+  const {draft, given, said, typed} = await readStep(kind, at, body, uploads)
   const paper = await kind.paper?.(at, draft, given)
   const step = {...draft, said, paper, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
-  const {id, dossier: after} = await writeStep(work, at, step)
+  const {id, dossier: after} = await writeStep(
+    work,
+    atWork(work, parts, dossier, kind.whose?.(draft) ?? at.who?.id),
+    step,
+  )
   if (kind.signed) await submit(work, parts, kind, id, at)
   else await follow(work, parts, after, id)
   return id

@@ -2,6 +2,7 @@
 import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {PaperDocument} from '../../platform/decision/index.ts'
+import type {Upload} from '../../platform/http/context.ts'
 import type {Message, Problem} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
@@ -31,7 +32,7 @@ export type StepPaper = PaperDocument & {
 }
 
 /** What the form has of the fields that many steps share. */
-export type Shared = Pick<Draft, 'onDay' | 'letter' | 'words'>
+export type Shared = Pick<Draft, 'onDay' | 'letter' | 'words'> & {uploads: readonly Upload[]}
 export type Refuse = (field: string, key: string, values?: Message['values']) => void
 
 type Need = 'required' | 'optional'
@@ -53,17 +54,19 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   letter?: Need
   words?: Need
   files?: Need
-  own?: readonly (keyof Shared | 'files')[]
+  own?: readonly ('onDay' | 'letter' | 'words' | 'files')[]
   /** The first day it can bear, where that is not the day on which the complaint came. */
   earliest?(now: Now): Day | undefined
   asks?(at: At): A | Promise<A>
   /** From the answers, once each could be read. `refuse` what does not fit together. */
   details(at: At, given: Answers<A> & Shared, refuse: Refuse): Details[K] | Promise<Details[K]>
+  /** For a step about the docket whose answers may make it one about an accused: his id. */
+  whose?(draft: Draft<K>): string | null
   /** What prevents it. Asked with the form, and again when it is signed. */
   problems?(at: At, draft: Draft<K>): Promise<Problem[]>
   /** What stands under the step, where it is more than the answers, or other. */
   says?(at: At, draft: Draft<K>, answers: Said): Said
-  paper?(at: At, draft: Draft<K>, given: Answers<A>): StepPaper | Promise<StepPaper>
+  paper?(at: At, draft: Draft<K>, given: Answers<A> & Shared): StepPaper | Promise<StepPaper>
   /** What follows when it counts; `at` holds the step already. @returns details that are known only then */
   // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return
   done?(work: Work, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>
