@@ -43,7 +43,10 @@ export const integrity: Slice = {
       listen: later(async () => (await import('./docket/watch/watch.ts')).followChanges),
     },
   ],
-  jobs: {'integrity.guard': later(async () => (await import('./docket/watch/watch.ts')).guardAll)},
+  jobs: {
+    'integrity.guard': later(async () => (await import('./docket/watch/watch.ts')).guardAll),
+    'integrity.follow-members': later(async () => (await import('./inquiry/follow.job.ts')).followNightly),
+  },
   papers: {[disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep},
   sends: async () => [(await import('./step/paper.ts')).stepPaper],
 }

@@ -5,6 +5,7 @@ import {manifest} from './branch/manifest.ts'
 import {added, told} from './complainant/told.ts'
 import {takenOver} from './complaint/taken-over.ts'
 import {note} from './docket/note.ts'
+import {inquiryKinds} from './inquiry/kinds.ts'
 import {postStated} from './power/post.ts'
 import {groundsDecided} from './screening/grounds.ts'
 import {joined} from './screening/joined.ts'
@@ -28,6 +29,7 @@ export const kinds: readonly StepKind[] = [
   groundsDecided,
 
   // fact-finding and inquiry
+  ...inquiryKinds,
 
   // branches
   manifest,

@@ -5,6 +5,7 @@ import {complainantSection} from './complainant/complainant.page.ts'
 import type {Sections} from './docket/docket.page.ts'
 import {peopleSection} from './docket/people/people.page.ts'
 import type {Reading, Section} from './docket/section.ts'
+import {committeeSection} from './inquiry/committee.page.ts'
 import {governorSection, powerSection} from './power/power.page.ts'
 import {joinedSection, similarSection} from './screening/joined.page.ts'
 
@@ -12,7 +13,7 @@ import {joinedSection, similarSection} from './screening/joined.page.ts'
 const top: Section[] = [governorSection, registerSection]
 
 /** Between what is next and the complaint. */
-const main: Section[] = [clockSection, similarSection, joinedSection]
+const main: Section[] = [clockSection, committeeSection, similarSection, joinedSection]
 
 const aside: Section[] = [powerSection, complainantSection, peopleSection]
 

@@ -50,6 +50,7 @@ export const integrityAddresses: Record<string, May> = {
   // screening
 
   // inquiry
+  'GET /integrity/dockets/:id/order-receipt': byDocket,
 
   // resolution and statistics
 

@@ -49,7 +49,8 @@ export type Opinion = {
 /** Money is in satang. */
 export type Details = {
   note: Nothing
-  evidence: Nothing
+  /** `sha256` is of a file's own content; the table of files has that of its sealed form. */
+  evidence: {item?: string; from?: string; files?: {name: string; sha256: string}[]}
 
   'taken-over': Nothing
   added: Nothing
@@ -82,8 +83,12 @@ export type Details = {
     fewest?: number
     /** What he is accused of, in the words of the order, which he may read. */
     matter?: string
+    /** The officer compared posts of different types. */
+    rankConfirmed?: boolean
+    /** The post of the commander who appoints it together with the governor. */
+    together?: string
   }
-  'members-changed': {members: Member[]; chairBelowAccused: boolean}
+  'members-changed': {members: Member[]; chairBelowAccused: boolean; rankConfirmed?: boolean}
   'chair-informed': Nothing
   /** The step's day is that of handing over or posting; `knownOn` is when he counts as knowing. */
   'order-served': {way: Service; knownOn: Day}
@@ -92,14 +97,21 @@ export type Details = {
   'objection-answered': {objectionStepId: string}
   'objection-decided': {objectionStepId: string; upheld: boolean}
   'member-out': {memberKey: string; why: 'undecided' | 'kin' | 'left' | 'other'; objectionStepId: string | null}
-  meeting: {purpose: 'first' | 'questioning' | 'charge' | 'opinion'; present: string[]}
-  statement: {of: 'accused' | 'witness'}
-  charged: {section: string}
-  'charge-served': {way: Service; knownOn: Day}
+  /** `reportBy`, of a serious inquiry's first: the last day on which it may be open without a report upward. */
+  meeting: {purpose: 'first' | 'questioning' | 'charge' | 'opinion'; present: string[]; reportBy?: Day}
+  /** That of an accused is a step about him. */
+  statement: {
+    of: 'accused' | 'witness'
+    accusedId?: string
+    witness?: {name: string; post: string | null; address: string | null}
+    present?: string[]
+  }
+  charged: {section: string; act?: string; answerDays?: number}
+  'charge-served': {way: Service; knownOn: Day; answerBy?: Day}
   heard: {answer: 'denies' | 'admits' | 'waived'}
-  extended: {of: 'inquiry' | 'decision'; days: number}
-  'delay-reported': Nothing
-  'nacc-told': Nothing
+  extended: {of: 'inquiry' | 'decision'; days: number; accusedIds?: string[]}
+  'delay-reported': {accusedIds?: string[]}
+  'nacc-told': {accusedIds?: string[]}
   'inquiry-reported': {accusedIds: string[]; opinions: Opinion[]}
 
   'sent-to-committee': {to: Subcommittee}

@@ -17,6 +17,7 @@ export const nightly = [
   'committee.follow-seats',
   'performance.follow-officials',
   'integrity.guard',
+  'integrity.follow-members',
   'compliance.check-all',
   'backup.make',
 ]
