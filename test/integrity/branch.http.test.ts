@@ -90,6 +90,18 @@ test('a minor offence is manifest by confession alone', async (t) => {
   t.is(await basisIn(office, one), 'manifest awaitsDecision')
 })
 
+test('a minor charge can turn out serious, but is not dropped without a decision', async (t) => {
+  const office = await screeningOffice(t)
+  const one = await office.open()
+  await one.take('grounds-decided', {grounds: 'minor', words})
+  await one.put('charged', {section: '82 (2)'}, undefined, one.accusedIds[0])
+  await one.put('heard', {answer: 'denies'}, undefined, one.accusedIds[0])
+  t.is(await basisIn(office, one), 'inquiry awaitsDecision')
+  t.deepEqual(refusedAt(await one.send('grounds-decided', {grounds: 'none', words})), ['grounds'])
+  await one.take('grounds-decided', {grounds: 'serious', words})
+  t.is(await basisIn(office, one), 'inquiry isSerious needsResolution')
+})
+
 test('when the accused moves away the old committee finishes, and the new commander gets the file', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()

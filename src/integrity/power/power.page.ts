@@ -51,7 +51,7 @@ function sharedFacts(opened: Opened, t: Translate) {
 }
 
 export const powerSection: Section = async ({opened, t}) =>
-  opened.docket.kind === 'complaint' && opened.accused.length > 0
+  opened.docket.kind === 'complaint' && opened.accused.length > 0 && opened.docket.state !== 'joined'
     ? {
         view: 'integrity/power/_panel',
         model: {people: opened.accused.map((who) => shownPower(opened, who, t)), facts: sharedFacts(opened, t)},

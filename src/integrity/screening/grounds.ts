@@ -6,7 +6,7 @@ import {powerProblems} from '../power/post.ts'
 import {isOutside} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai, withPost} from '../step/paper.ts'
-import {possible, stepKind} from '../step/step.ts'
+import {type Now, possible, stepKind} from '../step/step.ts'
 
 const act = 'แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
 
@@ -15,6 +15,10 @@ const proposals = {
   minor: `ให้แจ้งข้อกล่าวหาและรับฟังคำชี้แจงตามมาตรา 92 ${act}`,
   serious: `ให้ดำเนินการทางวินัยอย่างร้ายแรงตามมาตรา 93 ${act}`,
 }
+
+/** Whoever was charged with a minor offence is heard and gets a decision, unless it turns out to be serious. */
+const choicesOf = (now: Now) =>
+  last(now, 'charged') ? (['serious'] as const) : (['none', 'minor', 'serious'] as const)
 
 export const groundsDecided = stepKind({
   kind: 'grounds-decided',
@@ -27,16 +31,16 @@ export const groundsDecided = stepKind({
     if (now.docket.kind !== 'complaint' || (now.who && isOutside(now.who)) || hasMovedAway(now)) return false
     if (state === 'investigating')
       return last(now, 'fact-finding-reported') && !isCommitteeAtWork(now) ? 'next' : 'possible'
-    // he may think again until somebody is charged or appointed
-    return possible((state === 'minor' || state === 'serious') && !last(now, 'charged'))
+    // he may think again until a committee is appointed
+    return possible(['minor', 'serious', 'charged', 'heard'].includes(state) && !last(now, 'inquiry-ordered'))
   },
   letter: 'optional',
   words: 'required',
   own: ['words'],
-  asks: ({docket}) => ({
-    grounds: ask.one(ask.worded('triage.grounds', ['none', 'minor', 'serious'])),
+  asks: (at) => ({
+    grounds: ask.one(ask.worded('triage.grounds', choicesOf(at))),
     corruption: ask.flag({
-      first: docket.category === 'corruption' ? 'yes' : '',
+      first: at.docket.category === 'corruption' ? 'yes' : '',
       help: 'triage.grounds-decided.corruptionHelp',
     }),
   }),
@@ -44,7 +48,10 @@ export const groundsDecided = stepKind({
     if (corruption && grounds === 'minor') refuse('grounds', 'triage.problem.corruptionIsSerious')
     return {grounds, corruption: corruption && grounds === 'serious'}
   },
-  problems: async ({who}) => powerProblems(who, 'grounds'),
+  problems: async (at, {details}) =>
+    choicesOf(at).some((each) => each === details.grounds)
+      ? powerProblems(at.who, 'grounds')
+      : [{field: 'grounds', message: {key: 'docket.problem.overtaken'}}],
   says: (_at, {details}, answers) => answers.filter(({label}) => details.corruption || !label.endsWith('.corruption')),
   paper(at, {details: {grounds, corruption}, words}) {
     const {docket, who} = at
