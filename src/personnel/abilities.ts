@@ -25,7 +25,7 @@ export const fieldGroups = {
   career: ['formerNames', 'training', 'decorations', 'licences', 'contract', 'belonging'],
   salary: ['salary'],
   appraisals: ['appraisals'],
-  conduct: ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn'],
+  conduct: ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn', 'penalties'],
   birthDate: ['birthDate'],
   nationalId: ['nationalId'],
   documents: ['documents'],

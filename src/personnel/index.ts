@@ -43,6 +43,7 @@ export {type Called, officialsCalled, type Relative, relativesOf} from './offici
 export {leftService} from './official/official-status.ts'
 export {isFoundNow} from './official/search/index.ts'
 export {directingRank, type Leg, legsBetween, type Tenure, tenureOf} from './official/tenure/index.ts'
+export type {Discipline, DisciplinePlan} from './order/discipline/index.ts'
 export {draftToCite} from './order/draft/draft.offer.ts'
 export {type Leaving, leavingOf} from './order/leaving.store.ts'
 export {governorPower} from './position/governor-power.ts'
@@ -59,6 +60,8 @@ export {unitsFor, unitWords} from './workbook/unit-words.ts'
 export const exportOfficials = later(async () => (await import('./official/list/list.export.ts')).exportOfficials)
 export const adoptNewKeys = later(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
 export const citeResolution = later(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
+export const planDiscipline = later(async () => (await import('./order/discipline/index.ts')).planDiscipline)
+export const orderDiscipline = later(async () => (await import('./order/discipline/index.ts')).orderDiscipline)
 
 export const importOfficials = later(async () => (await import('./import/import-officials.ts')).importOfficials)
 export const recordAppraisalResults = later(

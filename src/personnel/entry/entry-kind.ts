@@ -27,6 +27,8 @@ export type EntryKind = {
   narrow?: true
   from: 'required' | 'optional' | 'none'
   to: 'required' | 'optional' | 'none'
+  /** One that is removed is shown nowhere but in the trail. */
+  erased?: true
   /** May begin on a future day. */
   ahead?: true
   /** Only one entry may begin on the same day. */
@@ -148,6 +150,21 @@ const kinds = [
       text('appraisalScore', {max: 6, optional: true, help: true}),
     ],
     says: {what: ['appraisalRound'], beside: ['appraisalGrade', 'appraisalScore']},
+  },
+  {
+    name: 'penalty',
+    shape: 'point',
+    reads: 'penalties',
+    erased: true,
+    from: 'required',
+    to: 'none',
+    fields: [
+      text('penalty', {max: 60, suggestions: ['ภาคทัณฑ์', 'ตัดเงินเดือน', 'ลดเงินเดือน', 'ปลดออก', 'ไล่ออก']}),
+      text('penaltyTerms', optional),
+      text('penaltySection'),
+      text('penaltyOrder'),
+    ],
+    says: {what: ['penalty', 'penaltyTerms'], beside: ['penaltySection', 'penaltyOrder']},
   },
   {
     name: 'contract',

@@ -184,14 +184,14 @@ export function entryVerbForm(
   const fields = {
     correction: [...fieldsOf(kind, t), reason],
     end: [...dayField(kind, 'validTo').map(({optional: _, ...field}) => field), reason],
-    removal: [reason],
+    removal: [kind.erased ? {...reason, label: 'entry.erasure.reason', help: 'entry.erasure.help'} : reason],
   }
   const stored = storedValues(kind, entry, words)
   return formPage(
     asFor(asks, {
       title: t(`entry.verb.${verb}.title`, {what: t(`entry.kind.${kind.name}.one`)}),
       above: [...above(row, t), {label: t(`entry.kind.${kind.name}.title`), href: address}],
-      lead: t(`entry.verb.${verb}.lead`, {what}),
+      lead: t(verb === 'removal' && kind.erased ? 'entry.erasure.lead' : `entry.verb.${verb}.lead`, {what}),
       verb: t(`entry.verb.${verb}.submit`),
       action: `${address}/${entry.entryId}/${verb}`,
       back: address,

@@ -8,7 +8,7 @@ import {askPlainly} from '../../platform/db/kept-query.ts'
 import {type Day, endOfTime} from '../../platform/thai/day.ts'
 import type {EntryTable} from '../tables.ts'
 import type {Details, Entry} from './entry.ts'
-import {entryKinds} from './entry-kind.ts'
+import {entryKind, entryKinds} from './entry-kind.ts'
 
 const read = (row: EntryTable): Entry => ({...row, details: JSON.parse(row.details) as Details})
 
@@ -28,8 +28,9 @@ export async function entriesOf(
 ): Promise<Entry[]> {
   if (kinds.length === 0) return []
   const rows = await askPlainly<EntryTable>(db, entriesBegun, [officialId, until])
+  const erased = rows.flatMap(({kind, removed, entryId}) => (removed === 1 && entryKind(kind)?.erased ? [entryId] : []))
   return rows
-    .filter(({kind}) => kinds.includes(kind))
+    .filter(({kind, entryId}) => kinds.includes(kind) && !erased.includes(entryId))
     .map(read)
     .sort((a, b) => (a.id < b.id ? -1 : 1))
 }

@@ -7,6 +7,9 @@ export type OfficialStatus = (typeof officialStatuses)[number]
 /** The status of everybody for whom none is given. */
 export const atWork: OfficialStatus = 'ปฏิบัติราชการ'
 
+/** He keeps his post, but does not work. */
+export const suspended: OfficialStatus = 'พักราชการ'
+
 /** Out of service. The file is kept, but the official is no longer counted and does not prevent a unit from being closed. */
 export const leftService: OfficialStatus = 'พ้นจากราชการ'
 

@@ -12,7 +12,7 @@ import type {Work} from '../../platform/work.ts'
 import {decidedByDelegate, givePower} from './acting/acting.actions.ts'
 import {problemsBefore} from './effect/effect.ts'
 import {anyNames, approvalDay, linesOf, orders} from './order.store.ts'
-import {applyOrdersJob, givesPower, type Issue, orderMatter, undoes, writtenOrder} from './order.ts'
+import {applyOrdersJob, givesPower, type Issue, isDiscipline, orderMatter, undoes, writtenOrder} from './order.ts'
 import {orderForm} from './paper/paper.page.ts'
 import type {OrderTable} from './tables.ts'
 
@@ -95,7 +95,8 @@ export async function issueOrder(work: Work, parts: Parts, id: string, given: Is
 
 /** Attaches the scan of a signed order. @throws Refusal not-found, forbidden; invalid for other kinds of file */
 export async function attachToOrder(work: Work, id: string, {name, bytes}: Pick<Upload, 'name' | 'bytes'>) {
-  const {unitId} = await orders.held(work, id, 'draft', null)
+  const {unitId, kind} = await orders.held(work, id, 'draft', null)
+  if (isDiscipline(kind)) throw conflict('order.problem.ofDiscipline')
   const kinds = ['pdf', 'jpg', 'png'] as const
   await storeFile(work, {subject: 'Order', subjectId: id, unitId, name, bytes, kinds, field: 'file'})
 }

@@ -13,7 +13,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {inWork} from '../../platform/work.ts'
 import {attachToOrder, enforceRecorded, issueOrder, mayDraft, proposeOrder} from './order.actions.ts'
 import {approvingSignature, orders} from './order.store.ts'
-import {issue, orderAddress, orderStep, ordersAddress} from './order.ts'
+import {isDiscipline, issue, orderAddress, orderStep, ordersAddress} from './order.ts'
 import {issueForm, proposeForm, scanForm} from './order-form.page.ts'
 import {orderShown} from './page/page.ts'
 import {orderForm, paysSeen} from './paper/paper.page.ts'
@@ -83,10 +83,10 @@ async function showOrder(ctx: Ctx, parts: Parts, {refused, status}: Given): Prom
   show(ctx, parts, 'personnel/order/show', {...page, notice: said ?? page.notice}, status)
 }
 
-/** Only the province's own orders are printed here. For others, the scan is the paper. */
+/** Only the province's own orders are printed here. For others the scan is the paper; that of discipline lies in its docket. */
 async function printOrder(ctx: Ctx, parts: Parts): Promise<void> {
   const order = await orderOf(ctx, parts)
-  if (order.origin !== 'own') throw notFound()
+  if (order.origin !== 'own' || isDiscipline(order.kind)) throw notFound()
   await showIssued(ctx, parts, orderForm, order.id, {may: await paysSeen(parts.db, order, ctx.state.caller)})
 }
 

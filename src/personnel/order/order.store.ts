@@ -9,7 +9,7 @@ import type {Day} from '../../platform/thai/day.ts'
 import {withEvents} from '../../platform/with-events.ts'
 import {type DatedKind, datedTables} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {type OrderAction, orderAddress, undoes, writtenOrder} from './order.ts'
+import {disciplineKinds, type OrderAction, orderAddress, undoes, writtenOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /** Whoever may read an order may also read its events and scans. */
@@ -91,7 +91,7 @@ export const ordersToCorrect = (db: Reader, ability: Ability, limit: number): Pr
     .selectAll()
     .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
     .where('state', 'in', ['in-force', 'applied'])
-    .where('kind', 'not in', ['correct', 'cancel'])
+    .where('kind', 'not in', ['correct', 'cancel', ...disciplineKinds])
     .orderBy('id', 'desc')
     .limit(limit)
     .execute()

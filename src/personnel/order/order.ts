@@ -6,7 +6,7 @@ import type {Message} from '../../platform/refusal.ts'
 import {writtenNumber} from '../../platform/register/index.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import type {DatedKind} from '../official/official-file.store.ts'
-import {atWork, leftService, type OfficialStatus} from '../official/official-status.ts'
+import {atWork, leftService, type OfficialStatus, suspended} from '../official/official-status.ts'
 
 export const orderMatter = 'personnel-order'
 
@@ -42,10 +42,19 @@ export const orderActions = [
   'act-for',
   'delegate',
 ] as const
-export type OrderAction = (typeof orderActions)[number]
+
+/** Orders of discipline, which no form makes: see `discipline/`. */
+export const disciplineKinds = ['punish', 'annul-penalty', 'suspend', 'remove-pending', 'bring-back'] as const
+export type DisciplineKind = (typeof disciplineKinds)[number]
+/** `reinstate`: he comes back to another post. */
+export type DisciplineAction = DisciplineKind | 'put-out' | 'reinstate'
+
+export const isDiscipline = (kind: string): boolean => disciplineKinds.some((each) => each === kind)
+
+export type OrderAction = (typeof orderActions)[number] | DisciplineAction
 
 export const orderKinds = [...orderActions, 'correct', 'cancel'] as const
-export type OrderKind = (typeof orderKinds)[number]
+export type OrderKind = (typeof orderKinds)[number] | DisciplineAction
 
 /** Whether this kind of order undoes another one. */
 export const undoes = (kind: OrderKind): kind is 'correct' | 'cancel' => kind === 'correct' || kind === 'cancel'
@@ -74,6 +83,13 @@ export const kindsOfAction: Readonly<Record<OrderAction, readonly DatedKind[]>> 
   'act-in': [],
   'act-for': [],
   delegate: [],
+  punish: ['salary'],
+  'annul-penalty': ['salary'],
+  suspend: ['status'],
+  'remove-pending': ['status'],
+  'put-out': ['status', 'salary'],
+  'bring-back': ['status', 'salary'],
+  reinstate: ['posting', 'status', 'salary'],
 }
 
 /** The status that an action gives. */
@@ -84,6 +100,11 @@ export const statusAfter: Partial<Record<OrderAction, OfficialStatus>> = {
   resign: leftService,
   retire: leftService,
   'end-contract': leftService,
+  suspend: suspended,
+  'remove-pending': leftService,
+  'put-out': leftService,
+  'bring-back': atWork,
+  reinstate: atWork,
 }
 
 /** The kinds of dated rows that a line writes. It writes one for pay only when it gives a salary. */

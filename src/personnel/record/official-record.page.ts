@@ -57,6 +57,7 @@ export function recordPaper({file, moment, today, orders, keeper}: RecordRead) {
     ],
     education: listed('education'),
     training: listed('training'),
+    penalties: listed('penalty'),
     service: serviceRows({file, at, orders}),
     decorations: listed('decoration'),
     licences: listed('licence'),

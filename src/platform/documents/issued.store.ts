@@ -10,7 +10,13 @@ export type Sent = {id: string; on: Day}
  * @param key the column that names the record
  */
 export const unkeptIn =
-  (kind: string, table: string, column: string, only: Readonly<Record<string, string>> = {}, key = 'id') =>
+  (
+    kind: string,
+    table: string,
+    column: string,
+    only: Readonly<Record<string, string | readonly string[]>> = {},
+    key = 'id',
+  ) =>
   (db: Reader, after: string, most: number): Promise<Sent[]> => {
     let query = db
       .selectFrom(table as 'meeting')
@@ -18,7 +24,7 @@ export const unkeptIn =
       .where(column as 'heldOn', 'is not', null)
       .where(key as 'id', '>', after)
       .where(key as 'id', 'not in', db.selectFrom('issuedPaper').select('subjectId').where('kind', '=', kind))
-    for (const [name, value] of Object.entries(only)) query = query.where(name as 'place', '=', value)
+    for (const [name, value] of Object.entries(only)) query = query.where(name as 'place', 'in', [value].flat())
     return query
       .orderBy(key as 'id')
       .limit(most)

@@ -6,9 +6,9 @@ import {endOfOfficials} from '../../../platform/mandate/index.ts'
 import type {Day} from '../../../platform/thai/day.ts'
 import type {Recorded, Work} from '../../../platform/work.ts'
 import {datedRowsOf} from '../official-file.store.ts'
-import {leftService, type OfficialStatus} from '../official-status.ts'
+import {leftService, suspended} from '../official-status.ts'
 
-const withoutDuty: readonly string[] = [leftService, 'พักราชการ'] satisfies OfficialStatus[]
+const withoutDuty: readonly string[] = [leftService, suspended]
 
 /** Events after which an official may have another status or unit. A merger moves whole units with their people. */
 const moving = /^personnel\.official\.(corrected|imported|import-reversed|ordered|took-effect)$/

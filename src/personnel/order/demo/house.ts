@@ -76,7 +76,7 @@ const subjects: Partial<Record<OrderKind, string>> = {
   correct: 'แก้ไขคำสั่ง',
 }
 
-export const headOf = (kind: OrderKind, effectiveOn: Day, more: Partial<NewOrder> = {}): NewOrder => ({
+export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<NewOrder> = {}): NewOrder => ({
   kind,
   subject: subjects[kind] ?? kind,
   effectiveOn,

@@ -7,7 +7,7 @@ import type {Work} from '../../../platform/work.ts'
 import {storedAnswer} from '../line/line.ts'
 import {draftOf, isAboutOneself} from '../order.actions.ts'
 import {orders} from '../order.store.ts'
-import {type OrderKind, undoes} from '../order.ts'
+import {isDiscipline, type OrderKind, undoes} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import type {NewOrder, OrderDiscard, OrderHeading, RecordedOrder} from './draft.ts'
 
@@ -59,11 +59,12 @@ export const storedHead = (kind: OrderKind, {secret, delegationCited, correctsOr
 
 async function assertCorrectable(
   work: Work,
-  {kind, correctsOrderId}: Pick<Head, 'kind' | 'correctsOrderId'>,
+  {kind, correctsOrderId}: Pick<OrderTable, 'kind' | 'correctsOrderId'>,
 ): Promise<void> {
   if (!undoes(kind)) return
   const original = await orders.one(work.db, work.ability, correctsOrderId ?? '')
   if (!original || undoes(original.kind)) throw invalidField('correctsOrderId', 'form.choiceUnknown')
+  if (isDiscipline(original.kind)) throw invalidField('correctsOrderId', 'order.problem.ofDiscipline')
   if (original.state !== 'in-force' && original.state !== 'applied')
     throw invalidField('correctsOrderId', 'order.problem.notIssued')
 }

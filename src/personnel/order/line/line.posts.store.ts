@@ -79,7 +79,7 @@ export async function filledFromPosts(db: Reader, lines: readonly OrderLineTable
  */
 export async function postProblems(
   db: Reader,
-  order: OrderTable,
+  order: Pick<OrderTable, 'id' | 'effectiveOn'>,
   named: readonly OrderLineTable[],
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<Map<string, Message[]>> {

@@ -1,7 +1,7 @@
 // The filter of the list of orders, as given in the address.
 import {idPattern} from '../../../platform/ids.ts'
 import type {Query} from '../../official/list/list.ts'
-import {orderKinds, orderOrigins, orderStates} from '../order.ts'
+import {disciplineKinds, orderKinds, orderOrigins, orderStates} from '../order.ts'
 
 export const pageSize = 50
 
@@ -9,7 +9,7 @@ export const pageSize = 50
 export const orderings = ['recorded', 'effective'] as const
 
 /** Filters with fixed values, by their names in the address. */
-export const choices = {kind: orderKinds, state: orderStates, origin: orderOrigins} as const
+export const choices = {kind: [...orderKinds, ...disciplineKinds], state: orderStates, origin: orderOrigins} as const
 export type Choice = keyof typeof choices
 export const choiceNames = Object.keys(choices) as Choice[]
 

@@ -10,6 +10,7 @@ import type {PostingColumns} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
 import {correctionAddress, isCorrectable} from '../correction/correction.ts'
+import {payWords} from '../discipline/index.ts'
 import {orderAddress, undoes} from '../order.ts'
 import {type Eve, newPost} from '../paper/paper.page.ts'
 import {renewalWords} from '../renewal/renewal.ts'
@@ -54,7 +55,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
     place: line.place,
     name,
     href: mayFile ? officialAddress(line.officialId) : null,
-    action: t(`order.kind.${line.action}`),
+    action: t(`order.kind.${line.action === 'annul-penalty' ? order.kind : line.action}`),
     before: [
       before.filter(Boolean).join(' '),
       payBefore === null ? null : t('order.changeOf.salary', {salary: payBefore}),
@@ -68,6 +69,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
       ...belongingWords(read.belongings.get(line.id), t),
       renewalWords(line, t),
       pay,
+      seesPay ? payWords(line, t) : null,
       line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
     ]
       .filter(Boolean)

@@ -10,7 +10,15 @@ import type {OfficialRow} from '../../official/official-row.ts'
 import {annexesAddress} from '../annex/annex.ts'
 import {correctionAddress, isCorrectable} from '../correction/correction.ts'
 import {mayDraft} from '../order.actions.ts'
-import {type LineProblem, linesShown, orderAddress, ordersAddress, stateBadge, writtenOrder} from '../order.ts'
+import {
+  isDiscipline,
+  type LineProblem,
+  linesShown,
+  orderAddress,
+  ordersAddress,
+  stateBadge,
+  writtenOrder,
+} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
 
@@ -66,7 +74,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
             t,
           )
         : null,
-    print: order.origin === 'own' ? `${address}/print` : null,
+    print: order.origin === 'own' && !isDiscipline(order.kind) ? `${address}/print` : null,
     menu: drafts ? menuOf(read, t) : [],
     notice: noticeOf(read, t),
     payNotice: payNoticeOf(read, ability, t),
@@ -77,7 +85,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
       return lineItem(line, people.get(line.officialId), read, {ability, may, lang, t})
     }),
     files,
-    scan: drafts ? `${address}/scans/new` : null,
+    scan: drafts && !isDiscipline(order.kind) ? `${address}/scans/new` : null,
     panels,
     history: history.events,
     allHistory: history.all,
@@ -119,6 +127,8 @@ function linesPage({order, asked: {q, after}, lines, count}: OrderRead, t: Trans
 
 /** The problems to solve before a draft can go on, or why an issued order could not take effect. */
 function noticeOf({order, problems, people}: OrderRead, t: Translate) {
+  if (isDiscipline(order.kind))
+    return {tone: 'info', title: t('order.secret'), text: t('order.ofDiscipline'), items: []}
   if (problems.length === 0) return null
   const more = problems.length - problemsShown
   const lineAt = (id: string) => (order.state === 'draft' ? `${orderAddress(order.id)}/lines/${id}/change` : null)

@@ -20,8 +20,8 @@ import {type OrderRead, orderPage, problemsShown} from './order.page.ts'
 const penalty = /ลงโทษ|(ตัด|ลด)เงินเดือน/
 
 /**
- * Whether to warn of a salary below the present one. Not for issued orders, nor for those that undo another. A
- * penalty lowers pay on purpose; there is no kind for it, so its subject tells.
+ * Whether to warn of a salary below the present one. Not for issued orders, nor for those that undo another. Another
+ * commander's penalty lowers pay on purpose; it is recorded as a change of salary, so its subject tells.
  */
 const warnsOfLowerPay = ({kind, state, subject}: Pick<OrderTable, 'kind' | 'state' | 'subject'>): boolean =>
   !undoes(kind) && ['draft', 'proposed', 'approved'].includes(state) && !penalty.test(subject)

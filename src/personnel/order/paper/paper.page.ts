@@ -15,7 +15,7 @@ import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
 import {linesOf, officialsByIds, orderById} from '../order.store.ts'
-import {kindsOfAction, orderAddress, writtenOrder} from '../order.ts'
+import {kindsOfAction, orderAddress, orderKinds, writtenOrder} from '../order.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
@@ -96,7 +96,7 @@ export const orderForm: PaperForm = {
     const order = await orderById(db, id)
     return order ? drawOrder(db, order, on) : null
   },
-  unkept: unkeptIn('order', 'personnelOrder', 'orderedOn', {origin: 'own'}),
+  unkept: unkeptIn('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),
 }
 
 const namesNow = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
