@@ -15,12 +15,14 @@ export const abilities: DefineAbilities = (define) => {
   const {actor, allow, provinces, tied} = define
   if (actor.kind !== 'account') return
   const {accountId, officialId} = actor
-  allow('enter', docketSubject, {unitId: {$in: provinces('hr-head', 'hr-officer', 'head-of-office')}})
+  const entering = provinces('hr-head', 'hr-officer', 'head-of-office')
+  allow('enter', docketSubject, {unitId: {$in: entering}})
   for (const desk of desks)
     allow(['read', 'inquire', 'keep', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
   allow('read', docketSubject, {unitId: {$in: commanded(define)}, state: {$ne: 'received'}})
   const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(lapsedDuties)}}
-  for (const duty of tied(dutiesHeld))
+  // whoever enters a docket is its officer already in the answer to that request
+  for (const duty of new Set([...tied(dutiesHeld), ...(entering.length > 0 ? ['officer'] : [])]))
     allow(ofDuty[duty as keyof typeof ofDuty], 'DocketDuty', {accountId, duty, ...inForce})
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
   paperAbilities(define)

@@ -1,11 +1,20 @@
 // All kinds of step, in the order in which the page of a docket offers them.
+
+import {appealDecided, appealExtended, appealed} from './appeal/appeal.ts'
+import {anew, penaltyCancelled} from './appeal/undoing.ts'
 import {accusedDied, accusedLeft, accusedMoved} from './branch/accused.ts'
 import {findingReceived, reviewAnswered, reviewAsked} from './branch/finding.ts'
 import {manifest} from './branch/manifest.ts'
 import {added, told} from './complainant/told.ts'
 import {takenOver} from './complaint/taken-over.ts'
 import {note} from './docket/note.ts'
+import {grievanceDecided, grievanceSent} from './grievance/grievance.ts'
 import {inquiryKinds} from './inquiry/kinds.ts'
+import {discharged} from './penalty/discharge.ts'
+import {penaltyOrdered} from './penalty/penalty.ts'
+import {penaltyServed} from './penalty/receipt.ts'
+import {closed, reportedUp, superiorAnswered} from './penalty/report.ts'
+import {broughtBack, suspended, suspensionReviewed} from './penalty/suspension.ts'
 import {postStated} from './power/post.ts'
 import {groundsDecided} from './screening/grounds.ts'
 import {joined} from './screening/joined.ts'
@@ -42,6 +51,22 @@ export const kinds: readonly StepKind[] = [
   // resolution
 
   // penalty and appeal
+  penaltyOrdered,
+  discharged,
+  penaltyServed,
+  penaltyCancelled,
+  anew,
+  broughtBack,
+  reportedUp,
+  superiorAnswered,
+  appealed,
+  appealDecided,
+  appealExtended,
+  suspended,
+  suspensionReviewed,
+  grievanceDecided,
+  grievanceSent,
+  closed,
 
   note,
 ]

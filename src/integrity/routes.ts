@@ -5,6 +5,7 @@ import {complaintRoutes} from './complaint/complaint.routes.ts'
 import {docketRoutes} from './docket/docket.routes.ts'
 import {listRoutes} from './docket/list/list.routes.ts'
 import {peopleRoutes} from './docket/people/people.routes.ts'
+import {grievanceRoutes} from './grievance/grievance.routes.ts'
 import {receiptRoutes} from './inquiry/receipt.routes.ts'
 import {judgedRoutes} from './judged/judged.routes.ts'
 import {ownRoutes} from './own/own.routes.ts'
@@ -21,4 +22,5 @@ export const routes: DefinePages = (router, parts) => {
   complaintRoutes(router, parts)
   complainantRoutes(router, parts)
   receiptRoutes(router, parts)
+  grievanceRoutes(router, parts)
 }

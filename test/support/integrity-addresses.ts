@@ -55,6 +55,7 @@ export const integrityAddresses: Record<string, May> = {
   // resolution and statistics
 
   // penalty and grievance
+  ...form('/integrity/grievances/new', ['hr-head', 'hr-officer', 'head-of-office']),
 
   // clocks
   'GET /integrity/clocks': hasLists,

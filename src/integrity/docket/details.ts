@@ -46,6 +46,19 @@ export type Opinion = {
   penalty: Penalty | null
 }
 
+/** What an order does to the personnel file, as its paper says it. */
+export type Effect = {
+  becomes: 'suspended' | 'removed' | 'out' | 'back' | null
+  /** A day; null for that of the signature, `month` for the first of its month. */
+  from: Day | null
+  positionNumber?: string | null
+  salaryBy?: number
+  returns?: boolean
+}
+
+/** Where the superior stands who caused a grievance. */
+export const grievanceCauses = ['below', 'governor', 'director-general', 'highest'] as const
+
 /** Money is in satang. */
 export type Details = {
   note: Nothing
@@ -117,31 +130,50 @@ export type Details = {
   'sent-to-committee': {to: Subcommittee}
   resolved: {by: Subcommittee; resolutionId: string | null; guilt: Opinion['guilt']; penalty: Penalty | null}
 
-  suspended: {orderId: string | null}
+  /** `removed`: ให้ออกจากราชการไว้ก่อน. `orderId` is that of the order in the personnel register. */
+  suspended: {orderId: string | null; removed?: boolean; effect?: Effect}
   'suspension-reviewed': {stillNeeded: boolean}
-  'brought-back': {backOn: Day; orderId: string | null}
+  'brought-back': {backOn: Day; orderId: string | null; effect?: Effect}
   /** An end without a penalty. */
-  discharged: {outcome: 'no-guilt' | 'remitted'}
+  discharged: {
+    outcome: 'no-guilt' | 'remitted'
+    way?: 'no-guilt' | 'pledge' | 'warning' | 'left' | 'lapsed'
+    effect?: Effect
+  }
   'penalty-ordered': {
     penalty: Penalty
     serious: boolean
     section: string
     salary: number | null
+    /** These three also of a reduction, which has no months. */
     cutPercent: number | null
     cutMonths: number | null
     cutAMonth: number | null
     replacesStepId: string | null
     orderId: string | null
+    leniency?: 'slight' | 'mitigated'
+    effect?: Effect
   }
   'penalty-served': {way: Service; knownOn: Day}
-  'penalty-cancelled': {penaltyStepId: string; orderId: string | null}
+  'penalty-cancelled': {penaltyStepId: string; orderId: string | null; effect?: Effect}
   'reported-up': {to: Superior}
-  'superior-answered': {changes: boolean}
-  appealed: Nothing
+  /** A change without a `penalty` cancels the one there is. */
+  'superior-answered': {changes: boolean; penalty?: Penalty | null; anew?: boolean}
+  appealed: {lastOn?: Day | null; late?: boolean}
   'appeal-extended': Nothing
-  'appeal-decided': {outcome: 'upheld' | 'reduced' | 'increased' | 'quashed' | 'quashed-procedure'}
+  'appeal-decided': {
+    outcome: 'upheld' | 'reduced' | 'increased' | 'quashed' | 'quashed-procedure'
+    by?: 'commission' | 'court'
+    penalty?: Penalty | null
+  }
   anew: {serious: boolean}
-  'grievance-filed': {causeKnownOn: Day}
+  'grievance-filed': {
+    causeKnownOn: Day
+    cause?: (typeof grievanceCauses)[number]
+    aggrieved?: {officialId: string; name: string}
+    late?: boolean
+  }
+  'grievance-sent': {to: string}
   'grievance-decided': {outcome: 'upheld' | 'dismissed' | 'late' | 'withdrawn'}
   closed: Nothing
 }

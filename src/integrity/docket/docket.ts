@@ -31,6 +31,7 @@ export const docketStates = [
   'received',
   'screening',
   'to-send-on',
+  'grieved',
   'investigating',
   'anew',
   'minor',

@@ -31,6 +31,8 @@ const leadsTo: {[K in StepName]?: DocketState | ((details: Details[K]) => Docket
   appealed: 'appealed',
   'appeal-decided': ({outcome}) => outcome,
   anew: 'anew',
+  'grievance-filed': 'grieved',
+  'grievance-sent': 'handed-over',
   'grievance-decided': 'final',
   closed: 'final',
 }
@@ -75,6 +77,8 @@ export const isUndecided = (state: DocketState): boolean =>
 /** Screening does not put back who is further. Who is at his end is not moved by what is done about the whole. */
 function moves(state: DocketState, {kind, accusedId}: Step): boolean {
   if (kind === 'screened') return isUnscreened(state) || state === 'to-send-on' || state === 'closed-no-accusation'
+  // an appeal can overtake the report
+  if (kind === 'reported-up') return placeOf(state) <= placeOf('reported-up')
   return !isEnd(state) || accusedId !== null
 }
 

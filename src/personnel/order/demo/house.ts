@@ -89,7 +89,7 @@ export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<N
 let running = 0
 
 /** An order as a department writes it. */
-export function paperOf(kind: OrderKind, effectiveOn: Day, more: Partial<RecordedOrder> = {}): RecordedOrder {
+export function paperOf(kind: NewOrder['kind'], effectiveOn: Day, more: Partial<RecordedOrder> = {}): RecordedOrder {
   running += 1
   return {
     ...headOf(kind, effectiveOn),

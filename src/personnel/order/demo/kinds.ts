@@ -9,12 +9,11 @@ import {inWork, type Work} from '../../../platform/work.ts'
 import {createOfficial} from '../../official/official.actions.ts'
 import type {PositionLevel, PositionType} from '../../position/position-level.ts'
 import {draftOrder} from '../draft/draft.actions.ts'
-import type {RecordedOrder} from '../draft/draft.ts'
+import type {NewOrder, RecordedOrder} from '../draft/draft.ts'
 import {applyOrder} from '../effect/effect.actions.ts'
 import {addLine, withinOffice} from '../line/line.actions.ts'
 import {type NewLine, openLine} from '../line/line.ts'
 import {issueOrder, proposeOrder} from '../order.actions.ts'
-import type {OrderKind} from '../order.ts'
 import {type House, headOf, issued, paperOf, recorded} from './house.ts'
 
 export async function ordersOfOtherKinds(house: House): Promise<void> {
@@ -112,7 +111,7 @@ async function newcomers(house: House): Promise<void> {
 /** An order that the province issued on paper, before it made its orders in this program. */
 const ofProvince = (
   {province}: House,
-  kind: OrderKind,
+  kind: NewOrder['kind'],
   effectiveOn: Day,
   more: Partial<RecordedOrder> = {},
 ): RecordedOrder =>

@@ -1,0 +1,65 @@
+// A penalty that was quashed is cancelled by an order; where only the procedure was at fault, the case begins anew.
+import {leftOn} from '../branch/basis.ts'
+import {ever} from '../docket/standing.ts'
+import {lastRuling, owedToRuling, penaltyOf} from '../penalty/course.ts'
+import * as filing from '../penalty/filing.ts'
+import {moneyWords} from '../penalty/penalty.paper.ts'
+import {lastDayAfterLeaving} from '../penalty/penalty.ts'
+import * as say from '../penalty/wording.ts'
+import * as ask from '../step/ask.ts'
+import {next, stepKind} from '../step/step.ts'
+
+const own = {area: 'appeal', about: 'accused', by: 'keep', words: 'optional'} as const
+
+export const penaltyCancelled = stepKind({
+  ...own,
+  kind: 'penalty-cancelled',
+  signed: true,
+  when: (now) => next(owedToRuling(now) === 'penalty-cancelled'),
+  asks: filing.returnAsks,
+  details: async (at, given) => ({
+    penaltyStepId: penaltyOf(at)?.id ?? '',
+    orderId: null,
+    effect: await filing.releaseOf(at, given),
+  }),
+  problems: (at, {details: {effect}, onDay}) =>
+    filing.problemsOfEffect(at, onDay, {kind: 'annul-penalty', effect}, filing.afterwards(at)),
+  paper(at, {details: {effect}, words}) {
+    const [old, ruling] = [penaltyOf(at), lastRuling(at)]
+    const order = `คำสั่งลงโทษ${old && `${say.penaltyName(old.details.penalty)} ${filing.citedAs(old)}`}`
+    const grounds = ruling ? [say.rulingWords(at, ruling)] : []
+    return {
+      form: 'order',
+      title: `ยกเลิกคำสั่งลงโทษ${effect?.returns ? 'และให้กลับเข้ารับราชการ' : ''}`,
+      opening: `ตามที่ได้มี${order} แก่ ${say.named(at)} นั้น บัดนี้มี${grounds.join('')} ให้ยกเลิกการลงโทษดังกล่าว${ruling?.anew ? ' และให้ดำเนินการใหม่ให้ถูกต้อง' : ''}`,
+      blocks: say.paragraphs(
+        words,
+        `${say.byVirtueOf('มาตรา 105', [])} จึงให้ยกเลิก${order}`,
+        filing.returnWords(at, effect),
+        moneyWords(at, false),
+      ),
+      closing: 'ทั้งนี้ ให้ลบรายการโทษดังกล่าวออกจากทะเบียนประวัติ',
+    }
+  },
+  async done(work, at, step) {
+    const {effect, penaltyStepId} = step.details
+    const cancels = ever(at, 'penalty-ordered').find(({id}) => id === penaltyStepId)?.details.orderId ?? null
+    const said = {subject: 'ยกเลิกคำสั่งลงโทษ', cites: `มาตรา 105 แห่ง${say.act}`}
+    return {orderId: await filing.enter(work, at, step, {kind: 'annul-penalty', effect, cancels, ...said})}
+  },
+})
+
+export const anew = stepKind({
+  ...own,
+  kind: 'anew',
+  when: (now) => next(owedToRuling(now) === 'anew'),
+  earliest: (now) => lastRuling(now)?.step.onDay,
+  asks: (at) => ({as: ask.one(ask.worded('appeal.as', leftOn(at) === null ? ['minor', 'serious'] : ['serious']))}),
+  details: (_at, {as}) => ({serious: as === 'serious'}),
+  async problems(at, {onDay}) {
+    const day = await lastDayAfterLeaving(at)
+    return day !== null && onDay > day
+      ? [{field: 'onDay', message: {key: 'appeal.problem.tooLate', values: {day}}}]
+      : []
+  },
+})

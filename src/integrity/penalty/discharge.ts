@@ -1,0 +1,81 @@
+// An end without a penalty: he is not guilty, or the penalty is remitted (งดโทษ).
+import {findingOf, isSerious, leftOn} from '../branch/basis.ts'
+import {last} from '../docket/standing.ts'
+import * as ask from '../step/ask.ts'
+import {type Now, stepKind} from '../step/step.ts'
+import {isRipe, isSpared, suspensionOf} from './course.ts'
+import * as filing from './filing.ts'
+import {lastDayAfterLeaving} from './penalty.ts'
+import * as say from './wording.ts'
+
+const orders = {
+  'no-guilt': ['มาตรา 92', 'จึงให้ยุติเรื่อง เนื่องจากฟังไม่ได้ว่ากระทำผิดวินัย'],
+  pledge: ['มาตรา 96', 'เห็นว่าเป็นความผิดวินัยเล็กน้อยและมีเหตุอันควรงดโทษ จึงให้งดโทษ โดยให้ทำทัณฑ์บนเป็นหนังสือ'],
+  warning: ['มาตรา 96', 'เห็นว่าเป็นความผิดวินัยเล็กน้อยและมีเหตุอันควรงดโทษ จึงให้งดโทษ โดยว่ากล่าวตักเตือน'],
+  left: ['มาตรา 100', 'จึงให้งดโทษ เนื่องจากเป็นความผิดวินัยอย่างไม่ร้ายแรงและผู้นี้ออกจากราชการแล้ว'],
+  lapsed: ['มาตรา 100', 'จึงให้ยุติการดำเนินการโดยไม่ลงโทษ เนื่องจากพ้นกำหนดเวลาที่จะสั่งลงโทษผู้ซึ่งออกจากราชการแล้ว'],
+} as const
+type Way = keyof typeof orders
+
+/** A resolution binds, and so does a finding of ป.ป.ช. or ป.ป.ท. as to guilt. */
+function waysOf(now: Now): Way[] {
+  const resolved = last(now, 'resolved')?.details
+  if (resolved?.guilt === 'none') return ['no-guilt']
+  if (isSerious(now)) return leftOn(now) !== null && !findingOf(now) ? ['lapsed'] : []
+  const innocent: Way[] = resolved || findingOf(now) ? [] : ['no-guilt']
+  if (isSpared(now)) return [...innocent, 'left']
+  return resolved?.penalty ? [] : [...innocent, 'pledge', 'warning']
+}
+
+export const discharged = stepKind({
+  kind: 'discharged',
+  area: 'penalty',
+  about: 'accused',
+  by: 'keep',
+  signed: true,
+  when(now) {
+    const [first] = isRipe(now) ? waysOf(now) : []
+    return first !== undefined && (first === 'lapsed' ? 'possible' : 'next')
+  },
+  letter: 'optional',
+  words: 'required',
+  own: ['words'],
+  asks: async (at) => ({way: ask.one(ask.worded('penalty.discharge', waysOf(at))), ...(await filing.returnAsks(at))}),
+  async details(at, given, refuse) {
+    const {way, letter} = given
+    if (letter !== null && suspensionOf(at)) refuse('letter', 'penalty.problem.numbersItself')
+    const effect = suspensionOf(at) && (await filing.releaseOf(at, given))
+    return {outcome: way === 'no-guilt' ? way : 'remitted', way, ...(effect && {effect})}
+  },
+  async problems(at, {details: {way, effect}, onDay}) {
+    const isOvertaken = !waysOf(at).some((each) => each === way) || !effect !== !suspensionOf(at)
+    if (isOvertaken) return [{field: '', message: {key: 'docket.problem.overtaken'}}]
+    const lastDay = way === 'lapsed' ? await lastDayAfterLeaving(at) : null
+    if (lastDay !== null && onDay <= lastDay) return [filing.problemAt('way', 'notLapsed', {day: lastDay})]
+    return effect ? filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)) : []
+  },
+  paper(at, {details, words}, {way}) {
+    const [section, order] = orders[way]
+    const sections =
+      way !== 'no-guilt'
+        ? section
+        : last(at, 'resolved')
+          ? 'มาตรา 97'
+          : last(at, 'inquiry-ordered')?.details.serious
+            ? 'มาตรา 93'
+            : section
+    return {
+      form: 'order',
+      title: way === 'no-guilt' || way === 'lapsed' ? 'ยุติเรื่องการดำเนินการทางวินัย' : 'งดโทษทางวินัย',
+      opening: `ตามที่ได้ดำเนินการทางวินัยแก่ ${say.named(at)} นั้น ผลการพิจารณาปรากฏดังนี้`,
+      blocks: say.paragraphs(words),
+      closing: [say.byVirtueOf(sections, say.groundsWords(at)), order, filing.returnWords(at, details.effect)]
+        .filter(Boolean)
+        .join(' '),
+    }
+  },
+  async done(work, at, step) {
+    const {effect} = step.details
+    if (effect) await filing.enter(work, at, step, {kind: 'bring-back', effect, ...filing.returnSaid(effect)})
+  },
+})

@@ -1,0 +1,50 @@
+// The order of a penalty. It is handed to the official, so it says only what the officer wrote for it.
+import {basisOf} from '../branch/basis.ts'
+import type {At, Draft, StepPaper} from '../step/step.ts'
+import {lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
+import {citedAs, fromWords, returnWords} from './filing.ts'
+import {type Numbers, numbersOn} from './numbers.ts'
+import * as say from './wording.ts'
+
+function remedyWords(at: At, ruling: Ruling | undefined, days: Numbers): string {
+  if (ruling?.by === 'court') return 'ทั้งนี้ เพื่อให้เป็นไปตามคำพิพากษาดังกล่าว'
+  if (ruling?.by === 'commission')
+    return `หากไม่เห็นด้วยกับคำวินิจฉัยอุทธรณ์ ผู้ถูกลงโทษมีสิทธิฟ้องคดีต่อศาลปกครองสูงสุดภายใน ${days.supremeCourt} วัน ตามมาตรา 116 แห่ง${say.act}`
+  const appeal = `ต่อ ก.พ.ค. ภายใน ${days.appeal} วัน นับแต่วันทราบหรือถือว่าทราบคำสั่ง ตามมาตรา 114 แห่ง${say.act}`
+  return basisOf(at) === 'nacc'
+    ? `ผู้ถูกลงโทษมีสิทธิฟ้องคดีต่อศาลปกครองภายใน ${days.court} วัน โดยไม่ต้องอุทธรณ์ ตามมาตรา 101 แห่ง${say.corruptionAct} หรือจะอุทธรณ์เฉพาะดุลพินิจในการกำหนดโทษ${appeal} ก็ได้`
+    : `ผู้ถูกลงโทษมีสิทธิอุทธรณ์${appeal}`
+}
+
+/** What becomes of the pay under an order that is cancelled. */
+export function moneyWords(at: At, isReplaced: boolean): string | null {
+  const old = penaltyOf(at)?.details
+  if (!old || old.penalty === 'ภาคทัณฑ์') return null
+  if (old.serious) return 'เงินเดือนและสิทธิประโยชน์ระหว่างที่ออกจากราชการตามคำสั่งเดิม ให้ดำเนินการตามกฎหมายและระเบียบว่าด้วยการนั้น'
+  const restored = old.penalty === 'ลดเงินเดือน' ? 'ให้คืนอัตราเงินเดือนที่ถูกลด และ' : ''
+  return `${restored}ให้คืนเงินที่ถูก${old.penalty}ไปแล้วตามคำสั่งเดิม${isReplaced ? ' โดยหักกลบกับเงินที่ต้องถูกตัดหรือลดตามคำสั่งนี้ (ถ้ามี)' : ''}`
+}
+
+export async function penaltyPaper(at: At, {details, words}: Draft<'penalty-ordered'>): Promise<StepPaper> {
+  const {serious, effect, leniency} = details
+  const ruling = owedToRuling(at) ? lastRuling(at) : undefined
+  const [old, suspension] = [penaltyOf(at), suspensionOf(at)]
+  const wealth = basisOf(at) === 'nacc-unusual-wealth'
+  const sections = ruling ? 'มาตรา 105' : wealth ? 'มาตรา 57' : serious ? 'มาตรา 97' : 'มาตรา 96'
+  const grounds = ruling ? [say.rulingWords(at, ruling)] : say.groundsWords(at)
+  const cancels = old ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${citedAs(old)} และ` : ''
+  const ordered = [say.penaltyWords(details), at.who?.name, say.amountWords(details), effect && fromWords(effect)]
+  return {
+    form: 'order',
+    title: `${old ? 'เปลี่ยนแปลงโทษเป็น' : 'ลงโทษ'}${say.penaltyName(details.penalty)}`,
+    opening: `ด้วย ${say.named(at)} ได้กระทำผิดวินัยในกรณีดังต่อไปนี้`,
+    blocks: say.paragraphs(
+      words,
+      `การกระทำดังกล่าวเป็น${say.offenceWords(details)} แห่ง${wealth ? say.corruptionAct : say.act}${leniency ? ` โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : ''}`,
+      `${say.byVirtueOf(sections, grounds)} จึงให้${cancels}ลงโทษ${ordered.filter(Boolean).join(' ')}`,
+      serious ? suspension && `คำสั่ง${citedAs(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้` : returnWords(at, effect),
+      moneyWords(at, true),
+    ),
+    closing: remedyWords(at, ruling, await numbersOn(at, at.today)),
+  }
+}

@@ -1,0 +1,160 @@
+// The order of a penalty, also one that takes the place of another.
+import * as read from '../../platform/http/fields.ts'
+import type {Problem} from '../../platform/refusal.ts'
+import {addYears, type Day} from '../../platform/thai/day.ts'
+import {formatBaht} from '../../platform/thai/money.ts'
+import {basisOf, findingOf, isSerious, leftOn} from '../branch/basis.ts'
+import type {Details, Effect, Penalty} from '../docket/details.ts'
+import {ever, last} from '../docket/standing.ts'
+import * as ask from '../step/ask.ts'
+import {type At, type Draft, type Now, next, stepKind} from '../step/step.ts'
+import {isGrave, isRipe, isSpared, lastRuling, owedToRuling, penaltiesFor, penaltyOf} from './course.ts'
+import {cutOf} from './cut.ts'
+import * as filing from './filing.ts'
+import {numbersOn} from './numbers.ts'
+import {penaltyPaper} from './penalty.paper.ts'
+import {amountWords, offenceWords, penaltyWords, termsOf} from './wording.ts'
+
+const {problemAt} = filing
+
+/** The penalties among which the governor may choose; one where he must follow others. */
+function permitted(now: Now): Penalty[] {
+  const resolved = last(now, 'resolved')?.details
+  const bound = owedToRuling(now) ? lastRuling(now)?.penalty : resolved?.penalty
+  if (bound) return [bound]
+  return basisOf(now) === 'nacc-unusual-wealth' ? ['ไล่ออก'] : penaltiesFor(isSerious(now))
+}
+
+/** The last day for a penalty of somebody who has left; null where there is none (DS-09, DP-29, NC-02). */
+export async function lastDayAfterLeaving(at: At): Promise<Day | null> {
+  const left = leftOn(at)
+  if (left === null || findingOf(at)) return null
+  const years = await numbersOn(at, at.today)
+  const quashed = ever(at, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure')
+  return quashed && left <= quashed.onDay ? addYears(quashed.onDay, years.anew) : addYears(left, years.afterLeaving)
+}
+
+function sectionSoFar(now: Now): string {
+  if (basisOf(now) === 'nacc-unusual-wealth') return '122'
+  const opinion = last(now, 'inquiry-reported')?.details.opinions.find(({accusedId}) => accusedId === now.who?.id)
+  const others = [penaltyOf(now), last(now, 'charged'), findingOf(now)].map((step) => step?.details.section)
+  return [others[0], opinion?.section, ...others].find(Boolean) ?? ''
+}
+
+const isMoney = (penalty: Penalty) => penalty === 'ตัดเงินเดือน' || penalty === 'ลดเงินเดือน'
+const figures = (values: readonly number[]) => values.map(String).map((value) => ({value, label: value}))
+const short = {width: 'medium'} as const
+
+const salaryAsk: ask.Ask<number | null> = {
+  field: {kind: 'money', optional: true, help: 'penalty.penalty-ordered.salaryHelp'},
+  schema: read.optionalBaht(),
+  say: (satang) => (satang === null ? null : formatBaht(satang)),
+}
+
+async function asks(at: At) {
+  const [choices, law, file] = [permitted(at), await numbersOn(at, at.today), await filing.fileOf(at)]
+  const help = `penalty.penalty-ordered.${choices.length === 1 ? 'bound' : 'free'}`
+  const isSlight = choices.includes('ภาคทัณฑ์') && choices.length > 1
+  const more = {
+    ...(isSlight && {leniency: ask.optionalOne(ask.worded('penalty.leniency', ['slight', 'mitigated']))}),
+    ...(choices.some(isMoney) && {
+      cutPercent: ask.optionalOne(figures([...new Set(Object.values(law.percents).flat())]), short),
+    }),
+    ...(choices.includes('ตัดเงินเดือน') && {cutMonths: ask.optionalOne(figures(law.months), short)}),
+    ...(choices.some(isMoney) && !file?.salary && {salary: salaryAsk}),
+    ...(choices.some(isGrave) ? {effectiveOn: filing.effectiveOnAsk('penalty.outOn')} : await filing.returnAsks(at)),
+  }
+  return {
+    penalty: ask.one(
+      choices.map((value) => ({value, word: `penalty.name.${value}`})),
+      {help, first: choices.length === 1 ? choices : []},
+    ),
+    section: ask.text(120, {...short, help: 'penalty.penalty-ordered.sectionHelp', first: sectionSoFar(at)}),
+    ...(more as Required<typeof more> & Awaited<ReturnType<typeof filing.returnAsks>>),
+  }
+}
+
+const becomesBy = (now: Now, penalty: Penalty): Effect['becomes'] => (isGrave(penalty) ? 'out' : filing.afterwards(now))
+
+const orderOf = ({penalty, cutAMonth, cutMonths, effect}: Details['penalty-ordered']) => ({
+  kind: 'punish' as const,
+  effect,
+  cut: penalty === 'ตัดเงินเดือน' && cutAMonth !== null ? {aMonth: cutAMonth, months: cutMonths ?? 1} : null,
+})
+
+async function problems(at: At, {details, onDay}: Draft<'penalty-ordered'>): Promise<Problem[]> {
+  const {penalty, salary} = details
+  if (!permitted(at).includes(penalty)) return [{field: '', message: {key: 'docket.problem.overtaken'}}]
+  const plan = await filing.planOf(at, onDay, orderOf(details))
+  if (!owedToRuling(at)) {
+    const [lastDay, resolvedOn] = [await lastDayAfterLeaving(at), last(at, 'resolved')?.onDay ?? '']
+    if (plan?.hasLeft && leftOn(at) === null) return [problemAt('', 'leftUnrecorded')]
+    if (lastDay !== null && onDay > lastDay) return [problemAt('', 'lapsed', {day: lastDay})]
+    if (onDay < resolvedOn) return [problemAt('', 'beforeResolution', {day: resolvedOn})]
+  }
+  const paid = plan?.salary ? plan.salary + filing.reductionOf(at) : salary
+  if (salary !== null && paid !== salary) return [problemAt('', 'otherSalary', {salary: paid})]
+  return filing.problemsOfEffect(at, onDay, orderOf(details), becomesBy(at, penalty))
+}
+
+export const penaltyOrdered = stepKind({
+  kind: 'penalty-ordered',
+  area: 'penalty',
+  about: 'accused',
+  by: 'keep',
+  signed: true,
+  when: (now) =>
+    next(
+      owedToRuling(now) === 'penalty-ordered' ||
+        (isRipe(now) && !isSpared(now) && last(now, 'resolved')?.details.guilt !== 'none'),
+    ),
+  words: 'required',
+  own: ['words'],
+  asks,
+  async details(at, given, refuse) {
+    const {penalty, effectiveOn = null, positionNumber = null} = given
+    const needed = <T>(field: string, is: boolean, value: T | null | undefined): T | null => {
+      if (is && !value) refuse(field, `penalty.problem.${field}`)
+      if (!is && value && field !== 'salary') refuse(field, 'penalty.problem.notForThis')
+      return (is && value) || null
+    }
+    const leniency = needed('leniency', penalty === 'ภาคทัณฑ์' && 'leniency' in given, given.leniency)
+    const cutPercent = Number(needed('cutPercent', isMoney(penalty), given.cutPercent)) || null
+    const cutMonths = Number(needed('cutMonths', penalty === 'ตัดเงินเดือน', given.cutMonths)) || null
+    const [filed, restored] = [(await filing.fileOf(at))?.salary, filing.reductionOf(at)]
+    const salary = needed('salary', isMoney(penalty), filed ? filed + restored : given.salary)
+    const {percents, step} = await numbersOn(at, at.today)
+    if (isMoney(penalty) && cutPercent && !percents[penalty].includes(cutPercent))
+      refuse('cutPercent', 'form.choiceUnknown')
+    const cutAMonth = salary && cutPercent ? cutOf(salary, cutPercent, step) : null
+    const becomes = becomesBy(at, penalty)
+    const effect = await filing.withReturn(at, {
+      becomes,
+      from: effectiveOn ?? (isMoney(penalty) && becomes === null ? 'month' : null),
+      positionNumber,
+      salaryBy: restored - (penalty === 'ลดเงินเดือน' ? (cutAMonth ?? 0) : 0),
+    })
+    const section = given.section.replace(/^(มาตรา|ม\.)\s*/, '')
+    const links = {replacesStepId: penaltyOf(at)?.id ?? null, orderId: null}
+    const money = {salary, cutPercent, cutMonths, cutAMonth}
+    return {penalty, serious: isGrave(penalty), section, ...money, ...links, effect, ...(leniency && {leniency})}
+  },
+  problems,
+  says(_at, {details}, answers) {
+    const amount = amountWords(details)
+    return amount ? [...answers, {label: 'penalty.amount', value: amount}] : answers
+  },
+  paper: penaltyPaper,
+  async done(work, at, step) {
+    const {details} = step
+    const replaced = ever(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)
+    const orderId = await filing.enter(work, at, step, {
+      ...orderOf(details),
+      subject: `ลงโทษ${penaltyWords(details)}`,
+      cites: offenceWords(details),
+      cancels: replaced?.details.orderId ?? null,
+      note: {penalty: details.penalty, penaltyTerms: termsOf(details), penaltySection: offenceWords(details)},
+    })
+    return {orderId}
+  },
+})

@@ -1,0 +1,103 @@
+// Keeps somebody from work while his case runs (s.101), and brings him back.
+import {isSerious, leftOn} from '../branch/basis.ts'
+import {ever, isUndecided, stateOf} from '../docket/standing.ts'
+import * as ask from '../step/ask.ts'
+import {thai} from '../step/paper.ts'
+import {type Now, possible, stepKind} from '../step/step.ts'
+import {isAfter, suspensionOf} from './course.ts'
+import * as filing from './filing.ts'
+import {numbersOn} from './numbers.ts'
+import * as say from './wording.ts'
+
+const own = {area: 'penalty', about: 'accused', by: 'keep', own: ['words']} as const
+
+const isRunning = (now: Now) => isUndecided(stateOf(now))
+const titleOf = (removed: boolean | undefined) => (removed ? 'ให้ออกจากราชการไว้ก่อน' : 'ให้พักราชการ')
+const orderOf = ({removed, effect}: {removed?: boolean; effect?: filing.Order['effect']}) =>
+  ({kind: removed ? 'remove-pending' : 'suspend', effect}) as const
+
+export const suspended = stepKind({
+  ...own,
+  kind: 'suspended',
+  signed: true,
+  when: (now) => possible(isRunning(now) && !suspensionOf(now) && leftOn(now) === null),
+  words: 'required',
+  asks: (at) => ({
+    how: ask.one(ask.worded('penalty.how', ['suspended', 'removed']), {first: 'suspended'}),
+    cause: ask.one(ask.worded('penalty.cause', isSerious(at) ? ['serious', 'criminal'] : ['criminal'])),
+    ground: ask.one(ask.worded('penalty.ground', ['disturbs', 'held', 'other'])),
+    otherGround: ask.optionalText(500),
+    effectiveOn: filing.effectiveOnAsk('penalty.suspended.effectiveOn'),
+  }),
+  details(_at, {how, ground, otherGround, effectiveOn}, refuse) {
+    if (ground === 'other' && otherGround === null) refuse('otherGround', 'penalty.problem.otherGround')
+    return {orderId: null, removed: how === 'removed', effect: {becomes: how, from: effectiveOn}}
+  },
+  problems: (at, {details, onDay}) =>
+    filing.problemsOfEffect(at, onDay, orderOf(details), details.effect?.becomes ?? null),
+  async paper(at, {details: {removed, effect}, words}, {cause, ground, otherGround}) {
+    const why = ground === 'other' ? otherGround : thai(`penalty.ground.${ground}`)
+    const {grievance} = await numbersOn(at, at.today)
+    return {
+      form: 'order',
+      title: titleOf(removed),
+      opening: `ด้วย ${say.named(at)} ${thai(`penalty.cause.${cause}`)} ในเรื่องดังต่อไปนี้`,
+      blocks: say.paragraphs(
+        words,
+        `และมีเหตุที่จะสั่ง คือ ${why}`,
+        `${say.byVirtueOf('มาตรา 101', [])} จึง${titleOf(removed)}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี ${effect && filing.fromWords(effect)}`,
+      ),
+      closing: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${say.act}`,
+    }
+  },
+  async done(work, at, step) {
+    const said = {subject: titleOf(step.details.removed), cites: `มาตรา 101 แห่ง${say.act}`}
+    return {orderId: await filing.enter(work, at, step, {...orderOf(step.details), ...said})}
+  },
+})
+
+/** The suspension has lost its reason. One that goes with him to another commander has not. */
+function mustReturn(now: Now): boolean {
+  const review = ever(now, 'suspension-reviewed').at(-1)
+  if (review?.details.stillNeeded === false && isAfter(review, suspensionOf(now))) return true
+  return leftOn(now) !== null || (!isRunning(now) && !['to-send-on', 'handed-over'].includes(stateOf(now)))
+}
+
+export const suspensionReviewed = stepKind({
+  ...own,
+  kind: 'suspension-reviewed',
+  when: (now) => possible(suspensionOf(now) && isRunning(now)),
+  earliest: (now) => suspensionOf(now)?.onDay,
+  words: 'required',
+  files: 'optional',
+  asks: () => ({need: ask.one(ask.worded('penalty.need', ['still', 'no-more']))}),
+  details: (_at, {need}) => ({stillNeeded: need === 'still'}),
+})
+
+export const broughtBack = stepKind({
+  ...own,
+  kind: 'brought-back',
+  signed: true,
+  when: (now) => suspensionOf(now) !== undefined && (mustReturn(now) ? 'next' : 'possible'),
+  words: 'required',
+  asks: filing.returnAsks,
+  async details(at, given) {
+    const effect = await filing.releaseOf(at, given)
+    return {backOn: effect.from ?? at.today, orderId: null, effect}
+  },
+  problems: (at, {details: {effect}, onDay}) =>
+    filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)),
+  paper: (at, {details: {effect}, words}) => ({
+    form: 'order',
+    title: effect ? filing.returnSaid(effect).subject : '',
+    opening: `ตามที่ได้สั่ง${titleOf(suspensionOf(at)?.details.removed)}แก่ ${say.named(at)} นั้น บัดนี้`,
+    blocks: say.paragraphs(words),
+    closing: `${say.byVirtueOf('มาตรา 101', [])} จึง${filing.returnWords(at, effect)}`,
+  }),
+  async done(work, at, step) {
+    const {effect} = step.details
+    if (!effect) return
+    const orderId = await filing.enter(work, at, step, {kind: 'bring-back', effect, ...filing.returnSaid(effect)})
+    return {orderId, backOn: effect.from ?? step.onDay}
+  },
+})

@@ -1,0 +1,64 @@
+// What the papers of a decision say again and again.
+import {lines, type PaperBlock} from '../../platform/decision/index.ts'
+import {formatBaht} from '../../platform/thai/money.ts'
+import {basisOf, findingOf} from '../branch/basis.ts'
+import type {Details, Penalty} from '../docket/details.ts'
+import {ever, last} from '../docket/standing.ts'
+import {thai, withPost} from '../step/paper.ts'
+import type {Now} from '../step/step.ts'
+import {isGrave, type Ruling} from './course.ts'
+import {citedAs} from './filing.ts'
+
+export const act = 'พระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
+export const corruptionAct = 'พระราชบัญญัติประกอบรัฐธรรมนูญว่าด้วยการป้องกันและปราบปรามการทุจริต พ.ศ. 2561'
+
+export const named = ({who}: Now): string => (who ? withPost(who) : '')
+
+/** One block for each paragraph that there is. */
+export const paragraphs = (...texts: (string | null | undefined | false)[]): PaperBlock[] =>
+  texts.flatMap((each) => lines(each || null))
+
+export const penaltyName = (penalty: Penalty): string => (isGrave(penalty) ? `${penalty}จากราชการ` : penalty)
+
+type Ordered = Details['penalty-ordered']
+
+export const termsOf = ({cutPercent, cutMonths}: Ordered): string | null =>
+  cutPercent === null ? null : `ร้อยละ ${cutPercent}${cutMonths === null ? '' : ` เป็นเวลา ${cutMonths} เดือน`}`
+
+export const penaltyWords = (details: Ordered): string =>
+  [penaltyName(details.penalty), termsOf(details)].filter(Boolean).join('')
+
+export function amountWords({salary, cutAMonth, cutMonths}: Ordered): string | null {
+  if (salary === null || cutAMonth === null) return null
+  const monthly = `จากเงินเดือน ${formatBaht(salary)} บาท เป็นเงินเดือนละ ${formatBaht(cutAMonth)} บาท`
+  return cutMonths === null
+    ? `${monthly} คงได้รับเงินเดือน ${formatBaht(salary - cutAMonth)} บาท`
+    : `${monthly} รวม ${formatBaht(cutAMonth * cutMonths)} บาท`
+}
+
+export const offenceWords = ({serious, section}: Pick<Ordered, 'serious' | 'section'>): string =>
+  `ความผิดวินัย${serious ? 'อย่างร้ายแรง' : 'อย่างไม่ร้ายแรง'} ตามมาตรา ${section}`
+
+export function rulingWords(now: Now, {by, step}: Ruling): string {
+  const superior = ever(now, 'reported-up').at(-1)?.details.to ?? 'ministry-subcommittee'
+  const whose = {
+    superior: `มติ ${thai(`penalty.superior.${superior}`)}`,
+    commission: 'คำวินิจฉัยของ ก.พ.ค.',
+    court: 'คำพิพากษาของศาลปกครอง',
+  }
+  return `${whose[by]} ${citedAs(step)}`
+}
+
+/** The finding and the resolution on which a first decision rests. */
+export function groundsWords(now: Now): string[] {
+  const [finding, resolved] = [findingOf(now), last(now, 'resolved')]
+  return [
+    finding &&
+      `มติชี้มูลของคณะกรรมการ ${basisOf(now) === 'pacc' ? 'ป.ป.ท.' : 'ป.ป.ช.'}${finding.letter ? ` ตามหนังสือที่ ${finding.letter}` : ''}`,
+    resolved &&
+      `มติ ${thai(`penalty.subcommittee.${resolved.details.by}`)} ${citedAs(resolved).replace('ลงวันที่', 'เมื่อวันที่')}`,
+  ].filter((each) => each !== undefined)
+}
+
+export const byVirtueOf = (sections: string, grounds: readonly string[]): string =>
+  `อาศัยอำนาจตามความใน${sections} แห่ง${act}${grounds.length > 0 ? ` ประกอบ${grounds.join(' และ')}` : ''}`
