@@ -25,7 +25,7 @@ export function visibleResults(
   const kinds: Record<string, RecordKind> = Object.assign({}, ...slices.map(({records}) => records ?? {}))
   const parts = judgedOf(slices).flatMap((judged) => {
     const kind = among && !among.includes(judged.subject.name) ? undefined : kinds[judged.record]
-    return kind ? ofSubject(db, ability, judged, kind, rulesOf(catalogue, judged)) : []
+    return kind ? ofSubject(db, ability, judged, kind, rulesOf(catalogue, judged), among !== undefined) : []
   })
   return parts.length > 0 ? sql<SqlBool>`(${sql.join(parts, sql` or `)})` : nothing
 }
@@ -34,9 +34,10 @@ export function visibleResults(
 function ofSubject(
   db: Reader,
   ability: Ability,
-  {subject, record}: JudgedSubject,
+  {subject, record, secret}: JudgedSubject,
   kind: RecordKind,
   rules: readonly Rule[],
+  areFew: boolean,
 ): Expression<SqlBool>[] {
   const alike = Map.groupBy(rules, (rule) =>
     demandedFacts(rule)
@@ -47,7 +48,11 @@ function ofSubject(
     const fields = oncePerReach(ability, record, demandedFacts(group[0] as Rule))
     const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
     if (readable.length === 0) return []
-    const records = readable.map((ids) => sql<SqlBool>`${sql.ref('ruleResult.subjectId')} in ${ids}`)
+    const id = sql.ref('ruleResult.subjectId')
+    // who may read a secret record is costly to tell, so for one page it is not worked out of all
+    const records = readable.map((ids) =>
+      secret && areFew ? sql`exists (select 1 from ${ids} as known where known.id = ${id})` : sql`${id} in ${ids}`,
+    )
     const ruleIds = group.map(({id}) => id)
     return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}
       and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, sql` or `)}))`

@@ -113,6 +113,15 @@ test('an objection runs from the deemed receipt, and its decision lapses on day 
   t.false((await listed(head)).some(({name}) => name === 'decideObjection'))
 })
 
+test('a charge by post is answered in the time that it names, from the day it counts as known', async (t) => {
+  const {taken} = await office(t)
+  const {clock, put, him} = await taken()
+  await put('grounds-decided', {grounds: 'minor', corruption: false}, '2026-12-10', him)
+  await put('charged', {section: '82(2)', answerDays: 15}, '2026-12-17', him)
+  await put('charge-served', {way: 'post', knownOn: knownOn('charge', 'post', '2026-12-17')}, '2026-12-17', him)
+  t.like(await clock('answerCharge'), {from: '2027-01-01', lastDay: '2027-01-18', holiday: 'rolls', source: null})
+})
+
 test('a finding of the NACC is acted on in 30 days, one of unusual wealth in 60', async (t) => {
   const {taken, setDay} = await office(t)
   setDay('2027-06-15')
@@ -184,7 +193,9 @@ test('the page by day shows what the reader may read, follows each step and each
   t.like(await listed(governor), [{name: 'findFacts', way: null}])
   t.regex((await listed(head))[0]?.way?.href ?? '', /steps\/new\/(fact-finding-ordered|grounds-decided)/)
   t.is((await accused.get('/integrity/clocks')).status, 404)
-  t.notRegex((await head.get('/integrity/clocks')).text, /จำเลย|เรียกรับเงิน/)
+  const {text} = await head.get('/integrity/clocks')
+  t.true(text.includes(old.reference))
+  t.notRegex(text, /จำเลย|เรียกรับเงิน/)
 
   await old.inquired(false, '2027-01-04')
   t.deepEqual(await lines(head, '?whose=committee'), [`${old.reference} minorInquiry 2027-03-05`])

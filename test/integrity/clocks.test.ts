@@ -49,7 +49,7 @@ test('the clocks of any story are those that somebody with the law and a calenda
   )
   t.deepEqual(
     Object.keys(clockKinds).filter((name) => !seen.has(name)),
-    ['inquireAfterLeaving', 'fileGrievance'],
+    ['answerCharge', 'inquireAfterLeaving', 'fileGrievance'],
   )
 })
 

@@ -7,7 +7,7 @@ import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {addDays, type Day, daysBetween, weekdayOf} from '../../platform/thai/day.ts'
 import type {Section} from '../docket/section.ts'
-import {lawNumbers, lawOf} from '../law.ts'
+import {type LawNumber, lawNumbers, lawOf} from '../law.ts'
 import {type Clock, type ClockState, isInYears, isOpen, type Owner, type Timing, timingOf} from './clock.ts'
 import {clocksOf} from './clocks.ts'
 import {clocksOnPage, type Watched, type Way, wayOf} from './ticking.ts'
@@ -38,16 +38,21 @@ function badgeOf({metOn}: Clock, {state, lastDay}: Timing, {today, t}: Wording) 
   return {tone, label: t(`deadline.state.${said}`, {days, day: metOn ?? lastDay})}
 }
 
-function holidayWords({dueOn}: Clock, {holiday}: Timing, {calendar, lang, t}: Wording): string | null {
+function holidayWords({dueOn}: Clock, {holiday, state}: Timing, {calendar, lang, t}: Wording): string | null {
   const name = (lang === 'th' && calendar.holiday(dueOn)) || t('deadline.holiday.any')
-  return holiday && t(`deadline.holiday.${holiday}`, {day: dueOn, name})
+  const said = holiday === 'stays' && state !== 'running' ? 'stayed' : holiday
+  return said && t(`deadline.holiday.${said}`, {day: dueOn, name})
+}
+
+function sourceWords(number: LawNumber, {sourceOf, t}: Wording) {
+  const {certainty, isSetting, href} = sourceOf(lawNumbers[number])
+  return {href, words: t(isSetting && !isUnsure(certainty) ? 'deadline.ownNumber' : `rules.certainty.${certainty}`)}
 }
 
 function shownClock(clock: Clock, timing: Timing, way: Way | null, wording: Wording) {
   const {name, whose, from, number, count, addedDays, metOn} = clock
   const {lastDay, holiday, state} = timing
   const {t} = wording
-  const {certainty, isSetting, href} = wording.sourceOf(lawNumbers[number])
   const counted = t(`deadline.${isInYears(number) ? 'years' : 'days'}`, {count, what: t(`deadline.${name}.from`), from})
   return {
     name,
@@ -64,10 +69,7 @@ function shownClock(clock: Clock, timing: Timing, way: Way | null, wording: Word
     holiday,
     holidayWords: holidayWords(clock, timing, wording),
     counted: addedDays > 0 ? `${counted} ${t('deadline.added', {addedDays})}` : counted,
-    source: {
-      href,
-      words: isSetting && !isUnsure(certainty) ? t('deadline.ownNumber') : t(`rules.certainty.${certainty}`),
-    },
+    source: number && sourceWords(number, wording),
     missed: state === 'met' ? null : t(`deadline.${name}.missed`, {day: addDays(lastDay, 1)}),
     way: way && isOpen(state) ? {label: t(`docket.step.${way.kind}`), href: way.href} : null,
   }

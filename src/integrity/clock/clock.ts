@@ -12,7 +12,8 @@ export type Owner = (typeof owners)[number]
 
 type ClockKind = {
   whose: Owner
-  number: LawNumber
+  /** Null: the paper that starts it says how long it runs. */
+  number: LawNumber | null
   /** The steps that meet it, or lead there. */
   steps: StepName[]
   /** One for all who are accused together. */
@@ -28,7 +29,7 @@ const committee = (number: LawNumber, ...steps: StepName[]): ClockKind => ({
   steps,
   joint: true,
 })
-const person = (number: LawNumber, ...steps: StepName[]): ClockKind => ({
+const person = (number: LawNumber | null, ...steps: StepName[]): ClockKind => ({
   whose: 'person',
   number,
   steps,
@@ -48,6 +49,7 @@ export const clockKinds = {
   object: person('objectDays', 'objection'),
   answerObjection: {...committee('answerObjectionDays', 'objection-answered'), after: 'lapses'},
   decideObjection: {...office('decideObjectionDays', 'objection-decided'), joint: true, after: 'lapses'},
+  answerCharge: person(null, 'heard'),
   firstMeeting: committee('firstMeetingDays', 'meeting'),
   inquiry: committee('inquiryDays', 'inquiry-reported'),
   reportDelay: {...office('reportDelayDays', 'delay-reported'), joint: true, after: 'catches-up'},
@@ -77,17 +79,17 @@ export type Clock = {
   whose: Owner
   accusedId: string | null
   from: Day
-  number: LawNumber
+  number: LawNumber | null
   count: number
   addedDays: number
   dueOn: Day
   metOn: Day | null
 }
 
-export const isInYears = (number: LawNumber): boolean => number.endsWith('Years')
+export const isInYears = (number: LawNumber | null): boolean => number?.endsWith('Years') ?? false
 
 /** `lawOn`: the day whose law counts, where it is not the day counted from. */
-type Other = Partial<Pick<Clock, 'whose' | 'number' | 'addedDays'>> & {lawOn?: Day | null}
+type Other = Partial<Pick<Clock, 'whose' | 'number' | 'count' | 'addedDays'>> & {lawOn?: Day | null}
 
 /** Starts a clock; none while there is nothing to count from. */
 export type Start = (name: ClockName, from: Day | null | undefined, metOn: Day | null, other?: Other) => Clock[]
@@ -99,7 +101,7 @@ export const starting =
     if (!from) return []
     const kind = clockKindOf(name)
     const {whose = kind.whose, number = kind.number, addedDays = 0, lawOn} = other
-    const count = law(number, lawOn ?? from)
+    const count = number === null ? (other.count ?? 0) : law(number, lawOn ?? from)
     const dueOn = isInYears(number) ? addYears(from, count) : addDays(from, count + addedDays)
     const met = metOn !== null && metOn <= today ? metOn : null
     return [{name, whose, accusedId: kind.joint ? null : accusedId, from, number, count, addedDays, dueOn, metOn: met}]

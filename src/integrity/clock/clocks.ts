@@ -36,7 +36,9 @@ export function clocksOf(dossier: Dossier, law: Law, today: Day): Clock[] {
       facts: caseFacts(dossier, whose, today),
       start: starting(law, today, who.id),
     }
-    return [ofMinorCase, ofInquiry, ofObjections, ofFinding, ofHisService, ofDecision, ofAppeal].flatMap((of) => of(on))
+    return [ofMinorCase, ofInquiry, ofObjections, ofCharge, ofFinding, ofHisService, ofDecision, ofAppeal].flatMap(
+      (of) => of(on),
+    )
   })
   const once = new Map(ofAccused.map((clock) => [JSON.stringify(clock), clock]))
   return [...ofComplaint(dossier, start), ...once.values()].sort((one, other) => one.dueOn.localeCompare(other.dueOn))
@@ -103,6 +105,16 @@ function ofObjections({whose, start, today}: On): Clock[] {
   ]
 }
 
+function ofCharge({whose, facts, start}: On): Clock[] {
+  const charge = last(whose, 'charged')
+  const served = after(whose, charge, 'charge-served').at(-1)
+  const [count, heardOn] = [
+    charge?.details.answerDays,
+    dayOf(after(whose, served, 'heard').find(({details}) => details.answer !== 'waived')),
+  ]
+  return count && (heardOn || !facts.decidedOn) ? start('answerCharge', served?.details.knownOn, heardOn, {count}) : []
+}
+
 function ofFinding({whose, facts, start}: On): Clock[] {
   const {basis, corruption, findingReceivedOn: lawOn, reviewAnsweredOn, reviewPending, decidedOn} = facts
   if (lawOn === null) return []
@@ -145,16 +157,23 @@ function ofDecision({facts, start}: On): Clock[] {
 function ofAppeal({whose, facts, start, law}: On): Clock[] {
   const {orderKnownOn: knownThen, appealedOn: lawOn, extensions, decidedOn, carriedOutOn} = appealFacts(whose)
   const knownOn = orderKnownOn(whose, orderOf(whose))
-  const outcome = decidedOn && ever(whose, 'appeal-decided').at(-1)?.details.outcome
+  const rulings = after(whose, ever(whose, 'appealed').at(-1), 'appeal-decided')
+  const outcome = rulings[0]?.details.outcome
+  const maySue =
+    !outcome?.startsWith('quashed') && !rulings.some(({details}) => 'by' in details && details.by === 'court')
+  const latest = all(whose, 'appealed', 'appeal-decided', 'superior-answered').findLast(
+    (step) => step.kind !== 'superior-answered' || step.details.changes,
+  )
+  const isNew = !latest || (latest.kind === 'superior-answered' && knownOn !== knownThen)
   const addedDays = lawOn
     ? Math.min(extensions, law('mostAppealExtensions', lawOn)) * law('appealExtensionDays', lawOn)
     : 0
   return [
     ...start('appeal', knownThen, lawOn, {lawOn}),
-    ...start('appeal', all(whose, 'appealed').length === 0 ? knownOn : null, null),
+    ...start('appeal', isNew ? knownOn : null, null),
     ...start('sueOnFinding', facts.basis === 'nacc' && lawOn === null ? knownOn : null, null),
     ...start('ruleOnAppeal', lawOn, decidedOn, {addedDays}),
     ...start('carryOut', outcome === 'upheld' ? null : decidedOn, carriedOutOn, {lawOn}),
-    ...start('sue', outcome?.startsWith('quashed') ? null : decidedOn, null, {lawOn}),
+    ...start('sue', maySue ? decidedOn : null, null, {lawOn}),
   ]
 }

@@ -35,7 +35,7 @@ const officialLeftOn = day('วันที่ออกจากราชกา�
 const extensions = count('จำนวนครั้งที่ขยายเวลา', 'number of extensions')
 const bases = ['inquiry', 'manifest', 'nacc', 'nacc-unusual-wealth', 'pacc']
 const basis = oneOf('basis', bases, 'ฐานของการดำเนินการ', 'basis of the case', {absent: 'inquiry'})
-const ends = ['pending', 'ours', 'other-commander', 'anti-corruption', 'service', 'closed']
+const ends = ['pending', 'ours', 'suspicion', 'other-commander', 'anti-corruption', 'service', 'closed']
 
 const complaint: Subject = {
   name: 'complaint',
