@@ -263,3 +263,16 @@ test('a minor inquiry that finds a serious offence, and proceedings begun anew, 
   await appoint({members: other.name})
   t.deepEqual([await next(), await opens(chair, lawyer, other)], [['meeting'], [true, false, true]])
 })
+
+test('a minor case that was heard can still become a serious one, with the longest texts', async (t) => {
+  const {caseOf} = await inquiryOffice(t)
+  const {take, appoint, inquire, paper} = await caseOf('minor')
+  await take('charged', {...charge, act: 'ก'.repeat(8000), words: 'ข'.repeat(20_000)})
+  await take('charge-served', {way: 'hand'})
+  await take('heard', {answer: 'denies', words: 'ค'.repeat(20_000)})
+  await appoint()
+  t.regex(await paper('inquiry-ordered'), /อย่างร้ายแรง[\s\S]*มาตรา 93/)
+  await inquire()
+  await take('inquiry-reported', {found: 'ง'.repeat(20_000), words: 'จ'.repeat(20_000), ...guilty})
+  t.notRegex(await paper('inquiry-reported'), /กกก|คคค/, 'the first charge is no part of the new inquiry')
+})

@@ -98,10 +98,26 @@ test('a member whom the register shows to be kin stops the work, and is out by t
   const held = await meeting('questioning', chair, secretary)
   const entry = {kinship: 'sibling', relative: lawyer.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
   await head.post(`/personnel/officials/${accused.officialId}/entries/family`, entry)
-  t.deepEqual(refusedAt(await send('meeting', held)), ['present'])
+  t.deepEqual([(await send('meeting', held)).status, await next()], [409, ['members-changed', 'member-out']])
   await night()
   t.deepEqual([await next(), await opens(lawyer)], [['members-changed'], [false]])
   t.regex(JSON.stringify((await latest('member-out')).facts), /นิติ รู้กฎ.*เป็นญาติ/)
+})
+
+test('a member whom the register shows to have left is not counted, and is out by the next morning', async (t) => {
+  const {bySystem, lawyer, send, meeting, night, next, dossier} = await posted(t)
+  await bySystem(async (work) => {
+    await work.db
+      .updateTable('officialStatus')
+      .set({status: 'พ้นจากราชการ'})
+      .where('officialId', '=', lawyer.officialId)
+      .execute()
+    work.record({type: 'test.official.made', subject: 'Official', subjectId: lawyer.officialId, unitId: null})
+  })
+  t.deepEqual(refusedAt(await send('meeting', await meeting('charge'))), ['present'])
+  await night()
+  t.like((await dossier()).steps.at(-1), {kind: 'member-out', details: {why: 'left'}})
+  t.deepEqual(await next(), ['members-changed'])
 })
 
 test('when the only investigator is out, another is ordered', async (t) => {

@@ -1,7 +1,7 @@
 // The orders that appoint an inquiry committee and change it.
 import {text} from '../../platform/decision/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
-import {awaitsDecision, basisOf, isSerious} from '../branch/basis.ts'
+import {basisOf, isSerious} from '../branch/basis.ts'
 import {stateOf} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {isOutside, jointOf} from '../power/power.ts'
@@ -24,9 +24,12 @@ function candidatesOf(now: Now): {who: AccusedTable; needed: boolean; serious: b
     const [state, serious] = [stateOf(whose), isSerious(whose)]
     if (before.includes(who)) return {who, needed: false, serious}
     if (basisOf(whose) !== 'inquiry') return []
-    const foundSerious = state === 'report' && inquiryOf(whose)?.order.details.serious === false && serious
-    if ((serious && (state === 'serious' || state === 'anew')) || foundSerious) return {who, needed: true, serious}
-    return isWithoutCommittee(whose) && !awaitsDecision(whose) ? {who, needed: false, serious} : []
+    // a minor case that has run its course can only become a serious one
+    const isHeard = inquiryOf(whose)
+      ? state === 'report' && !inquiryOf(whose)?.order.details.serious
+      : state === 'heard'
+    if (isHeard || (serious && (state === 'serious' || state === 'anew'))) return {who, needed: serious, serious: true}
+    return isWithoutCommittee(whose) ? {who, needed: false, serious} : []
   })
 }
 
@@ -61,11 +64,17 @@ export const inquiryOrdered = stepKind({
   letter: 'optional',
   own: ['words'],
   asks(at) {
-    const accused = candidatesOf(at).map(({who}) => who)
-    const choices = accused.map(({id, name, post}) => ({value: id, label: name, ...(post && {help: post})}))
+    const candidates = candidatesOf(at)
+    const accused = candidates.map(({who}) => who)
+    const due = [...(sittingOf(at)?.accused ?? []), ...candidates.flatMap(({who, needed}) => (needed ? who : []))]
+    const choices = candidates.map(({who, serious}) => ({
+      value: who.id,
+      label: who.name,
+      help: `วินัย${gravity(serious)}`,
+    }))
     const joint = accused.some((one) => accused.some((other) => isJoint(one === other ? [one] : [one, other])))
     return {
-      accused: ask.some(choices, {first: accused.map(({id}) => id)}),
+      accused: ask.some(choices, {first: (due.length > 0 ? due : accused).map(({id}) => id)}),
       words: ask.lines(2000, {rows: 3}),
       namesChecked: ask.flag(field('namesChecked')),
       ...(joint && {together: ask.optionalText(240, field('together'))}),

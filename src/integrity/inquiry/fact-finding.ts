@@ -9,7 +9,7 @@ import {followMembers} from './follow.ts'
 import {within} from './members.ts'
 import {field, membersSaid, membersTyped, namingProblems, workProblems} from './naming.ts'
 import {dayAfter} from './numbers.ts'
-import {factFindersOf, factFindingOf, isInvestigating} from './stage.ts'
+import {factFindersOf, factFindingOf, hasBarred, isInvestigating} from './stage.ts'
 import {accusedListed, act, memberLines, orderCited, part, provinceOf, signing} from './wording.ts'
 
 const caseOf = ({accused, docket}: At) =>
@@ -68,7 +68,7 @@ export const factFindingReported = stepKind({
   area: 'inquiry',
   about: 'docket',
   by: 'inquire',
-  when: (now) => next(factFindersOf(now).length > 0),
+  when: (now) => next(factFindersOf(now).length > 0 && !hasBarred(now, factFindersOf(now))),
   letter: 'optional',
   files: 'optional',
   own: ['words'],

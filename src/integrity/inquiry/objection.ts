@@ -10,7 +10,7 @@ import {grounds, servedSince} from './informing.ts'
 import {type Objection, objectionsOf, within} from './members.ts'
 import {memberChoices, problem} from './naming.ts'
 import {dayAfter, numberOf, personsLastDay} from './numbers.ts'
-import {factFindersOf, sitting, sittingOf} from './stage.ts'
+import {factFindersOf, hasBarred, sitting, sittingOf} from './stage.ts'
 import {unnamedProblems} from './unnamed.ts'
 import {part, provinceOf, regulation, underOrder} from './wording.ts'
 
@@ -180,7 +180,7 @@ export const memberOut = stepKind({
   area: 'inquiry',
   about: 'docket',
   by: 'keep',
-  when: (now) => possible(atWork(now).length > 0),
+  when: (now) => next(hasBarred(now, atWork(now))) || possible(atWork(now).length > 0),
   words: 'required',
   files: 'optional',
   earliest: (now) => within(now, 'fact-finding-ordered', 'inquiry-ordered').at(-1)?.onDay,

@@ -2,6 +2,7 @@
 import {conflict} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {basisOf, isSerious} from '../branch/basis.ts'
+import {isBarred} from '../docket/concern.ts'
 import type {Member} from '../docket/details.ts'
 import type {DocketState} from '../docket/docket.ts'
 import type {Dossier, Step} from '../docket/dossier.ts'
@@ -43,7 +44,10 @@ export function inquiredInto(dossier: Dossier, states = underInquiry): AccusedTa
   )
 }
 
-/** `fit`: it is rightly composed. `working`: the members who do not rest. */
+export const hasBarred = (dossier: Dossier, members: readonly Member[]): boolean =>
+  members.some(({officialId, name}) => isBarred(dossier, {officialId, accountId: null, name}))
+
+/** `fit`: it is rightly composed, and the docket concerns none of it. `working`: the members who do not rest. */
 export type Sitting = Inquiry & {accused: AccusedTable[]; members: Member[]; working: Member[]; fit: boolean}
 
 /** The committee that has not yet reported; with `who`, only if it inquires into him. */
@@ -53,7 +57,13 @@ export function sittingOf(now: On & {who?: AccusedTable | null}): Sitting | unde
   if (!inquiry || !accused.some(({id}) => !now.who || id === now.who.id)) return undefined
   const [members, resting] = [membersOf(whole, now.today), restingOf(whole, now.today)]
   const working = members.filter((member) => !resting.includes(member))
-  return {...inquiry, accused, members, working, fit: faultsOf(whole, now.today).length === 0}
+  return {
+    ...inquiry,
+    accused,
+    members,
+    working,
+    fit: faultsOf(whole, now.today).length === 0 && !hasBarred(now, members),
+  }
 }
 
 /** The committee that sits, or else the last one. @throws Refusal conflict: there never was one */

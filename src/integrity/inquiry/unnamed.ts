@@ -34,7 +34,8 @@ export function witnessIn(dossier: Dossier, text: string): string | undefined {
   const names = [...heard.map(({name}) => bareName(name)), ...namesIn(dossier.docket.witnesses ?? '')]
   const rest = withoutAccused(dossier, text)
   const firstNames = [...rest.matchAll(titled)].map(([, first]) => first)
-  const stands = (told: string | null) => told?.match(/\S \S|\S{12}/) && searchText(rest).includes(searchText(told))
+  const written = searchText(rest)
+  const stands = (told: string | null) => told?.match(/\S \S|\S{12}/) && written.includes(searchText(told))
   return (
     names.find((name) => stands(name) || firstNames.includes(name.split(' ')[0])) ??
     heard.flatMap(({post, address}) => [post, address]).find(stands) ??

@@ -19,8 +19,9 @@ export async function provinceOf({parts, db, docket}: Pick<At, 'parts' | 'db' | 
   return {province: names.office.replace(/^สำนักงาน/, ''), governor: postOf('governor', names)}
 }
 
+/** A number that the order does not have yet is left for the pen. */
 export const orderCited = (province: string, {letter, onDay}: Pick<Step, 'letter' | 'onDay'>): string =>
-  `คำสั่ง${province}${letter ? ` ที่ ${letter}` : ''} ลงวันที่ ${longDay(onDay)}`
+  `คำสั่ง${province} ที่ ${letter ?? blank.slice(20)} ลงวันที่ ${longDay(onDay)}`
 
 export function listed(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(' ')} และ${names.at(-1)}`
