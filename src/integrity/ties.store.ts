@@ -17,11 +17,17 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
       ...held.map((desk) => where(sql`coalesce(docket.desk, '')`, '=', desk)),
       where('docket.id', 'in', own.select('docketId').where('duty', '=', 'officer')),
     ])
+  const bars = db
+    .selectFrom('docketBar')
+    .select('docketId')
+    .where('liftedReason', 'is', null)
+    .where((where) => where.or([where('accountId', '=', accountId), where('officialId', '=', officialId)]))
   const steps = db.selectFrom('docketStep').innerJoin('docket', 'docket.id', 'docketStep.docketId')
   const kept = steps
     .where('docketStep.state', '=', 'proposed')
     .where('docketStep.decisionId', 'is not', null)
     .where(keeps)
+    .where('docket.id', 'not in', bars)
     .select([tie('kept'), sql<string>`docket_step.decision_id`.as('id')])
   // by the papers themselves: one that is being proposed is not yet known to its step
   const papers = steps
@@ -29,11 +35,6 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
       on.on('decision.subject', '=', 'DocketStep').onRef('decision.subjectId', '=', 'docketStep.id'),
     )
     .select([tie('barred'), 'decision.id'])
-  const bars = db
-    .selectFrom('docketBar')
-    .select('docketId')
-    .where('liftedReason', 'is', null)
-    .where((where) => where.or([where('accountId', '=', accountId), where('officialId', '=', officialId)]))
   const rows = await kept
     .union(papers.where('docket.id', 'in', bars))
     .union(
