@@ -100,7 +100,12 @@ export async function docketOffice(t: ExecutionContext) {
     async function take(...sent: Parameters<typeof send>): Promise<void> {
       const answer = await send(...sent)
       t.true(answer.status < 300, `${sent[0]}: ${answer.text}`)
-      if (!(await page()).waiting.some(({kind}: {kind: string}) => kind === sent[0])) return
+      const waiting = parts.db
+        .selectFrom('docketStep')
+        .select('id')
+        .where('docketId', '=', id)
+        .where('state', '=', 'proposed')
+      if (!(await waiting.where('kind', '=', sent[0]).executeTakeFirst())) return
       const signed = await sign()
       t.true(signed.status < 300, `${sent[0]}: ${signed.text}`)
     }
