@@ -6,11 +6,12 @@ import type {Sections} from './docket/docket.page.ts'
 import {peopleSection} from './docket/people/people.page.ts'
 import type {Reading, Section} from './docket/section.ts'
 import {committeeSection} from './inquiry/committee.page.ts'
+import {fileSection} from './penalty/penalty.page.ts'
 import {governorSection, powerSection} from './power/power.page.ts'
 import {joinedSection, similarSection} from './screening/joined.page.ts'
 
 /** Above what is next. */
-const top: Section[] = [governorSection, registerSection]
+const top: Section[] = [governorSection, registerSection, fileSection]
 
 /** Between what is next and the complaint. */
 const main: Section[] = [clockSection, committeeSection, similarSection, joinedSection]

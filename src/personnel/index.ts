@@ -37,7 +37,7 @@ export type {ImportReport} from './import/import-report.ts'
 export {personnelTypeFact} from './official/judged/judged.ts'
 export {type PostHeld, postsHeldOn} from './official/moment/moment.post.store.ts'
 export {postedOn} from './official/moment/moment.store.ts'
-export {personnelTypes, postName} from './official/official.ts'
+export {officialAddress, personnelTypes, postName} from './official/official.ts'
 export {officialOf} from './official/official-batch.store.ts'
 export {type Called, officialsCalled, type Relative, relativesOf} from './official/official-records.store.ts'
 export {leftService} from './official/official-status.ts'
@@ -61,6 +61,7 @@ export const exportOfficials = later(async () => (await import('./official/list/
 export const adoptNewKeys = later(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
 export const citeResolution = later(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
 export const planDiscipline = later(async () => (await import('./order/discipline/index.ts')).planDiscipline)
+export const unansweredAbsences = later(async () => (await import('./order/discipline/index.ts')).unansweredAbsences)
 export const orderDiscipline = later(async () => (await import('./order/discipline/index.ts')).orderDiscipline)
 
 export const importOfficials = later(async () => (await import('./import/import-officials.ts')).importOfficials)

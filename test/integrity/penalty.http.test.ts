@@ -1,6 +1,9 @@
 import test from 'ava'
+import {lockDocket} from '../../src/integrity/docket/held.ts'
+import {caseFacts} from '../../src/integrity/judged/case-facts.ts'
 import {officialAddress} from '../../src/personnel/official/official.ts'
 import {orderAddress, ordersAddress} from '../../src/personnel/order/order.ts'
+import {clockOn} from '../../src/platform/clock.ts'
 import {act, cut, decidingOffice, reduction, suspension} from '../support/decided.ts'
 import {refusedAt} from '../support/dockets.ts'
 
@@ -180,4 +183,28 @@ test('of a penalty and a discharge that wait together, only the first is signed'
   await send('penalty-ordered', cut)
   t.deepEqual([(await sign()).status, (await sign()).status], [200, 409])
   t.deepEqual(await orders(), [])
+})
+
+test('a docket writes nothing of an absence into the file, and asks for that only once he is served', async (t) => {
+  const {docket, accused, parts, file, officer} = await decidingOffice(t)
+  const absent = {absentSince: '2026-09-01', absenceExcused: 0}
+  await parts.db.updateTable('official').set(absent).where('id', '=', accused.officialId).execute()
+  const {put, address, accusedIds} = await docket({category: 'absence'}, [accused])
+  const asks = async () =>
+    (await officer.get(address)).text.includes(`${officialAddress(accused.officialId)}/correction`)
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  t.false(await asks())
+  await put('order-served', {way: 'hand', knownOn: '2026-11-01'}, '2026-11-01', accusedIds[0])
+  t.true(await asks())
+  t.is((await file()).disciplinaryCaseOpenedOn, null)
+})
+
+test('a penalty after more than a year of suspension stops its clock', async (t) => {
+  const {minor, parts, bySystem} = await decidingOffice(t)
+  const {take, id} = await minor()
+  await take('suspended', suspension)
+  Object.assign(parts.clock, clockOn('2028-02-01'))
+  await take('penalty-ordered', cut)
+  const dossier = await bySystem((work) => lockDocket(work, id))
+  t.like(caseFacts(dossier, {...dossier, who: dossier.accused[0] ?? null}, '2028-02-01'), {backAtWorkOn: '2028-02-01'})
 })

@@ -1,7 +1,7 @@
 // The appeal against a penalty. ก.พ.ค. or a court decides it; the docket records what they do.
 import {holidayCalendar} from '../../platform/settings/index.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
-import {addWorkingDays} from '../../platform/thai/deadline.ts'
+import {firstWorkingDay} from '../../platform/thai/deadline.ts'
 import {penalties} from '../docket/details.ts'
 import type {Said} from '../docket/dossier.ts'
 import {all, last} from '../docket/standing.ts'
@@ -14,17 +14,17 @@ import {type At, type Now, possible, stepKind} from '../step/step.ts'
 const own = {area: 'appeal', about: 'accused', by: 'keep', files: 'optional', own: ['onDay']} as const
 
 /** A person's last day moves to the next working day (DY-03). Without a table of that year's holidays it is not known. */
-export type InTime = {lastOn: Day | null; late: boolean}
+export type InTime = {lastOn: Day | null; late?: boolean}
 
 export async function inTime({db}: Pick<At, 'db'>, knownOn: Day, days: number, filedOn: Day): Promise<InTime> {
-  const lastOn = addWorkingDays(addDays(knownOn, days - 1), 1, await holidayCalendar(db))
-  return {lastOn, late: lastOn !== null && filedOn > lastOn}
+  const lastOn = firstWorkingDay(addDays(knownOn, days), await holidayCalendar(db))
+  return lastOn === null ? {lastOn} : {lastOn, late: filedOn > lastOn}
 }
 
-export const inTimeSaid = ({lastOn = null, late}: Partial<InTime>): Said =>
-  lastOn === null
-    ? []
-    : [{label: 'appeal.lastOn', value: {key: `appeal.${late ? 'late' : 'inTime'}`, values: {day: lastOn}}}]
+export function inTimeSaid({lastOn, late}: Partial<InTime>): Said {
+  const key = lastOn === undefined ? 'unserved' : lastOn === null ? 'noHolidays' : late ? 'late' : 'inTime'
+  return [{label: 'appeal.lastOn', value: {key: `appeal.${key}`, values: {day: lastOn ?? ''}}}]
+}
 
 const isContestable = (now: Now) => penaltyOf(now) !== undefined && !isGone(now) && !owedToRuling(now)
 

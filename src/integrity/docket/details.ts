@@ -171,6 +171,7 @@ export type Details = {
     causeKnownOn: Day
     cause?: (typeof grievanceCauses)[number]
     aggrieved?: {officialId: string; name: string}
+    lastOn?: Day | null
     late?: boolean
   }
   'grievance-sent': {to: string}

@@ -1,4 +1,5 @@
-import {directoryOn, type PostHeld} from '../../personnel/index.ts'
+import {provinceUnit} from '../../compliance/index.ts'
+import type {PostHeld} from '../../personnel/index.ts'
 import {type Ability, can} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {State, Upload} from '../../platform/http/context.ts'
@@ -21,12 +22,9 @@ import {causes, deciders} from './grievance.ts'
 
 /** The province and the questions of the form. @throws Refusal not-found: he enters no dockets */
 export async function grievanceForm({db, ability, today}: {db: Reader; ability: Ability; today: Day}) {
-  const units = [...(await directoryOn(db)).values()]
-  const province = units.find(
-    ({id, parentId}) => parentId === null && can(ability, 'enter', docketSubject, {unitId: id}),
-  )
-  if (!province) throw notFound()
-  const where = {db, provinceId: province.id, day: today}
+  const unitId = await provinceUnit(db)
+  if (unitId === null || !can(ability, 'enter', docketSubject, {unitId})) throw notFound()
+  const where = {db, provinceId: unitId, day: today}
   const asks = {
     aggrieved: ask.official(where),
     cause: ask.one(causes),
@@ -104,7 +102,7 @@ export async function fileGrievance(work: Work, parts: Parts, body: State['body'
   const details = {
     causeKnownOn,
     cause,
-    late: timely.late,
+    ...timely,
     aggrieved: {officialId: aggrieved.officialId, name: withPost(aggrieved)},
   }
   await writeStep(work, atWork(work, parts, dossier), {

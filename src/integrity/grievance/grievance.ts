@@ -76,7 +76,7 @@ export const grievanceDecided = stepKind({
       ask.worded('grievance.outcome', [
         'upheld',
         'dismissed',
-        ...(filed(at).late ? (['late'] as const) : []),
+        ...(filed(at).late !== false ? (['late'] as const) : []),
         'withdrawn',
       ]),
     ),

@@ -95,12 +95,13 @@ function reportFacts(dossier: Dossier, whose: Whose, decision: Step | undefined)
   }
 }
 
-/** Whoever has left the service is not brought back. */
+/** Whoever has left the service is not brought back. A discharge or a penalty ends a suspension too. */
 function suspensionFacts(whose: Whose) {
   const suspended = leftOn(whose) === null ? ever(whose, 'suspended').at(-1) : undefined
+  const [ended] = after(whose, suspended, 'brought-back', 'discharged', 'penalty-ordered')
   return {
     suspendedOn: dayOf(suspended),
     suspensionStillNeeded: after(whose, suspended, 'suspension-reviewed').at(-1)?.details.stillNeeded ?? false,
-    backAtWorkOn: after(whose, suspended, 'brought-back')[0]?.details.backOn ?? null,
+    backAtWorkOn: ended?.kind === 'brought-back' ? ended.details.backOn : dayOf(ended),
   }
 }

@@ -1,9 +1,9 @@
 // Keeps somebody from work while his case runs (s.101), and brings him back.
 import {isSerious, leftOn} from '../branch/basis.ts'
-import {ever, isUndecided, stateOf} from '../docket/standing.ts'
+import {ever, isUndecided, stateOf, type Whose} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
-import {type Now, possible, stepKind} from '../step/step.ts'
+import {possible, stepKind} from '../step/step.ts'
 import {isAfter, suspensionOf} from './course.ts'
 import * as filing from './filing.ts'
 import {numbersOn} from './numbers.ts'
@@ -11,7 +11,7 @@ import * as say from './wording.ts'
 
 const own = {area: 'penalty', about: 'accused', by: 'keep', own: ['words']} as const
 
-const isRunning = (now: Now) => isUndecided(stateOf(now))
+const isRunning = (now: Whose) => isUndecided(stateOf(now))
 const titleOf = (removed: boolean | undefined) => (removed ? 'ให้ออกจากราชการไว้ก่อน' : 'ให้พักราชการ')
 const orderOf = ({removed, effect}: {removed?: boolean; effect?: filing.Order['effect']}) =>
   ({kind: removed ? 'remove-pending' : 'suspend', effect}) as const
@@ -57,7 +57,7 @@ export const suspended = stepKind({
 })
 
 /** The suspension has lost its reason. One that goes with him to another commander has not. */
-function mustReturn(now: Now): boolean {
+export function mustReturn(now: Whose): boolean {
   const review = ever(now, 'suspension-reviewed').at(-1)
   if (review?.details.stillNeeded === false && isAfter(review, suspensionOf(now))) return true
   return leftOn(now) !== null || (!isRunning(now) && !['to-send-on', 'handed-over'].includes(stateOf(now)))

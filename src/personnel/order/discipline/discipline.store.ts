@@ -91,3 +91,11 @@ async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, pl
     problems.push({about: 'post', message: {key: 'order.problem.postGone', values: {number: positionNumber}}})
   return problems
 }
+
+/** Those of these officials in service whose file has an absence without cause, and no case about it. */
+export async function unansweredAbsences(db: Reader, ids: readonly string[]): Promise<string[]> {
+  const rows = [...(await officialsByIds(db, [...ids])).values()]
+  return rows
+    .filter((row) => row.status !== leftService && row.absentSince !== null && row.absenceExcused !== 1)
+    .flatMap(({id, disciplinaryCaseOpenedOn}) => (disciplinaryCaseOpenedOn === null ? [id] : []))
+}
