@@ -1,6 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
+import {newStepAddress} from '../../src/integrity/docket/docket.ts'
+import {postsHeldOn} from '../../src/personnel/index.ts'
 import {createPosition} from '../../src/personnel/position/position.actions.ts'
 import {clockOn} from '../../src/platform/clock.ts'
+import {newId} from '../../src/platform/ids.ts'
 import {act, cut, decidingOffice, reduction, ruling} from '../support/decided.ts'
 import {refusedAt} from '../support/dockets.ts'
 import {positionInput} from '../support/positions.ts'
@@ -160,4 +163,29 @@ test('whose post was filled meanwhile comes back to another', async (t) => {
   t.deepEqual(refusedAt(await send('penalty-cancelled', {positionNumber: '71'})), ['positionNumber'])
   await take('penalty-cancelled', {positionNumber: '72'})
   t.like(await file(who), {status: atWork, positionNumber: '72', positionId: vacant})
+})
+
+test('a quashed dismissal leaves no gap in his service', async (t) => {
+  const {take, parts, officer, accused, id} = await dismissed(t)
+  Object.assign(parts.clock, clockOn('2027-06-01'))
+  await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed'})
+  const {value} = (await officer.getJson(newStepAddress(id, 'penalty-cancelled'))).json().form.fields.effectiveOn
+  await take('penalty-cancelled', {effectiveOn: value})
+  for (const day of ['2027-01-15', '2027-06-01'])
+    t.like(await postsHeldOn(parts.db, [accused.officialId], day), [{status: atWork}])
+})
+
+test('a reduction that is quashed after a rise is added to the present salary', async (t) => {
+  const {minor, parts, accused, file} = await decidingOffice(t)
+  const {take} = await minor()
+  await take('penalty-ordered', reduction)
+  Object.assign(parts.clock, clockOn('2027-11-01'))
+  const risen = {salary: 2_800_000, validFrom: '2027-10-01', pending: 0, recordedAt: parts.clock.now()}
+  await parts.db
+    .insertInto('officialSalary')
+    .values({...risen, id: newId(), officialId: accused.officialId})
+    .execute()
+  await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed'})
+  await take('penalty-cancelled')
+  t.is((await file()).salary, 2_913_000)
 })

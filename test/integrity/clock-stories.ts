@@ -163,6 +163,7 @@ export function storyOf(dice: readonly number[]): Story {
     meet('decideMinor', 'decideOnReport', 'actOnFinding', 'punishAfterLeaving')
     if (written.get('askReview')?.metOn === null) written.delete('askReview')
     if (suspendedUntil !== null && day <= suspendedUntil) written.delete('endSuspension')
+    else if (suspendedUntil !== null) meet('endSuspension')
     write('reportUp', plus(day, 30))
     const knownOn = serve('penalty-served')
     write('appeal', ofPerson(plus(knownOn, 30)))

@@ -85,6 +85,13 @@ test('a reduction lowers the salary, and is not signed once the salary is anothe
   t.regex(late.text, /27,325/)
 })
 
+test('a cut of somebody who is brought back by the same order still runs from its month', async (t) => {
+  const {take, paper} = await (await decidingOffice(t)).minor()
+  await take('suspended', {...suspension, effectiveOn: '1/12/2569'})
+  await take('penalty-ordered', {...cut, effectiveOn: '20/12/2569'})
+  t.regex(await paper(), /3,390 บาท ตั้งแต่เดือนที่มีคำสั่งนี้.*ในตำแหน่งเดิม ตั้งแต่วันที่ 20 ธันวาคม/)
+})
+
 test('a dismissal ends service and roles, and names the resolution', async (t) => {
   const {serious, colleague, file, parts} = await decidingOffice(t)
   const auditor = await colleague('ตรวจ ผิดเอง', ['auditor'])

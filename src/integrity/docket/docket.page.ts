@@ -50,6 +50,7 @@ export function docketPage(opened: Opened, {ways, history, people, ...beside}: B
   return {
     id: docket.id,
     reference: docket.reference,
+    isGrievance: docket.kind === 'grievance',
     state: docket.state,
     title: t('docket.title', {reference: docket.reference}),
     crumbs: [listCrumb(docket, t), {label: docket.reference, href: null}],

@@ -3,8 +3,7 @@ import {awaitsDecision, isSerious, leftOn, needsResolution} from '../branch/basi
 import {type Penalty, penalties} from '../docket/details.ts'
 import {isEnd} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
-import {all, ever, last, stateOf, type Whose} from '../docket/standing.ts'
-import {decisionOf} from '../judged/facts.ts'
+import {all, ever, last, stateOf, stepsOf, type Whose} from '../docket/standing.ts'
 
 export const isGrave = (penalty: Penalty): boolean => penalty === 'ปลดออก' || penalty === 'ไล่ออก'
 export const penaltiesFor = (serious: boolean): Penalty[] => penalties.filter((each) => isGrave(each) === serious)
@@ -25,6 +24,20 @@ export function penaltyOf(whose: Whose): Step<'penalty-ordered'> | undefined {
 export function suspensionOf(whose: Whose): Step<'suspended'> | undefined {
   const step = ever(whose, 'suspended', 'brought-back', 'discharged', 'penalty-ordered').at(-1)
   return step?.kind === 'suspended' ? step : undefined
+}
+
+const findsNoGrounds = ({kind, details}: Step) =>
+  (kind === 'grounds-decided' && details.grounds === 'none') || (kind === 'review-answered' && !details.stands)
+
+/** The first decision of the present proceedings: no grounds, a discharge or a penalty. */
+export function decisionOf(whose: Whose): Step | undefined {
+  const steps = stepsOf(whose)
+  const begun = steps.findLastIndex(
+    (step) => ['anew', 'finding-received', 'grounds-decided'].includes(step.kind) && !findsNoGrounds(step),
+  )
+  return steps
+    .slice(begun + 1)
+    .find((step) => step.kind === 'discharged' || step.kind === 'penalty-ordered' || findsNoGrounds(step))
 }
 
 /** What the governor must follow: another penalty, none, or none and new proceedings. */

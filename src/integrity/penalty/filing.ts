@@ -2,6 +2,7 @@
 import {type Discipline, type DisciplinePlan, orderDiscipline, planDiscipline} from '../../personnel/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import {orderRegister, takeNumber, writtenNumber} from '../../platform/register/index.ts'
+import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
 import {leftOn} from '../branch/basis.ts'
@@ -55,7 +56,14 @@ export async function withReturn(at: At, effect: Effect): Promise<Effect> {
   return {...effect, returns: plan?.returns ?? effect.becomes === 'back'}
 }
 
-export const effectiveOnAsk = (label: string) => ask.optionalDay({label, help: 'penalty.effectiveOnHelp'})
+export const effectiveOnAsk = (label: string, day?: Day) =>
+  ask.optionalDay({label, help: 'penalty.effectiveOnHelp', first: day ? formatDay(day, 'th', 'numeric') : ''})
+
+/** A dismissal that is cancelled leaves no gap in his service, unless the order names a later day. */
+function dismissedOn(now: Now): Day | undefined {
+  const order = penaltyOf(now)
+  return order?.details.serious ? (order.details.effect?.from ?? order.onDay) : undefined
+}
 
 /** For an order that may bring him back. Only who was out of service can have lost his post. */
 export async function returnAsks(at: At) {
@@ -63,7 +71,7 @@ export async function returnAsks(at: At) {
   const file = afterwards(at) === 'back' ? await fileOf(at) : undefined
   const post = {label: 'penalty.positionNumber', help: 'penalty.positionNumberHelp', width: 'medium'} as const
   return {
-    ...(file !== undefined && {effectiveOn: effectiveOnAsk('penalty.backOn')}),
+    ...(file !== undefined && {effectiveOn: effectiveOnAsk('penalty.backOn', dismissedOn(at))}),
     ...(file && isOut && {positionNumber: ask.optionalText(60, {...post, first: file.positionNumber ?? ''})}),
   } as {effectiveOn: ask.Ask<Day | null>; positionNumber: ask.Ask<string | null>}
 }
@@ -79,7 +87,7 @@ export function releaseOf(at: At, {effectiveOn = null, positionNumber = null}: R
   return withReturn(at, {becomes, from, positionNumber, salaryBy})
 }
 
-export const fromWords = ({from}: Effect): string =>
+export const fromWords = ({from}: Pick<Effect, 'from'>): string =>
   from === null ? 'ตั้งแต่วันที่มีคำสั่งนี้' : from === 'month' ? 'ตั้งแต่เดือนที่มีคำสั่งนี้' : `ตั้งแต่วันที่ ${longDay(from)}`
 
 /** What an order says of his return; null where he was not away. */

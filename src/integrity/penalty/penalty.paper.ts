@@ -16,6 +16,10 @@ function remedyWords(at: At, ruling: Ruling | undefined, days: Numbers): string 
     : `ผู้ถูกลงโทษมีสิทธิอุทธรณ์${appeal}`
 }
 
+/** The section that gives the power for the order. */
+export const powerCited = (at: At, serious: boolean, isRuled: boolean): string =>
+  isRuled ? 'มาตรา 105' : basisOf(at) === 'nacc-unusual-wealth' ? 'มาตรา 57' : serious ? 'มาตรา 97' : 'มาตรา 96'
+
 /** What becomes of the pay under an order that is cancelled. */
 export function moneyWords(at: At, isReplaced: boolean): string | null {
   const old = penaltyOf(at)?.details
@@ -26,14 +30,22 @@ export function moneyWords(at: At, isReplaced: boolean): string | null {
 }
 
 export async function penaltyPaper(at: At, {details, words}: Draft<'penalty-ordered'>): Promise<StepPaper> {
-  const {serious, effect, leniency} = details
+  const {penalty, serious, effect, leniency} = details
   const ruling = owedToRuling(at) ? lastRuling(at) : undefined
   const [old, suspension] = [penaltyOf(at), suspensionOf(at)]
   const wealth = basisOf(at) === 'nacc-unusual-wealth'
-  const sections = ruling ? 'มาตรา 105' : wealth ? 'มาตรา 57' : serious ? 'มาตรา 97' : 'มาตรา 96'
   const grounds = ruling ? [say.rulingWords(at, ruling)] : say.groundsWords(at)
   const cancels = old ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${citedAs(old)} และ` : ''
-  const ordered = [say.penaltyWords(details), at.who?.name, say.amountWords(details), effect && fromWords(effect)]
+  // the day of a return does not move a reprimand or a cut (DP-26)
+  const from = penalty === 'ภาคทัณฑ์' ? null : penalty === 'ตัดเงินเดือน' ? 'month' : (effect?.from ?? null)
+  const terms = say.termsOf(details)
+  const ordered = [
+    say.penaltyName(penalty),
+    at.who?.name,
+    terms && `ในอัตรา${terms}`,
+    say.amountWords(details),
+    fromWords({from}),
+  ]
   return {
     form: 'order',
     title: `${old ? 'เปลี่ยนแปลงโทษเป็น' : 'ลงโทษ'}${say.penaltyName(details.penalty)}`,
@@ -41,7 +53,7 @@ export async function penaltyPaper(at: At, {details, words}: Draft<'penalty-orde
     blocks: say.paragraphs(
       words,
       `การกระทำดังกล่าวเป็น${say.offenceWords(details)} แห่ง${wealth ? say.corruptionAct : say.act}${leniency ? ` โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : ''}`,
-      `${say.byVirtueOf(sections, grounds)} จึงให้${cancels}ลงโทษ${ordered.filter(Boolean).join(' ')}`,
+      `${say.byVirtueOf(powerCited(at, serious, ruling !== undefined), grounds)} จึงให้${cancels}ลงโทษ${ordered.filter(Boolean).join(' ')}`,
       serious ? suspension && `คำสั่ง${citedAs(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้` : returnWords(at, effect),
       moneyWords(at, true),
     ),

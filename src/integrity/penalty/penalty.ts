@@ -12,8 +12,8 @@ import {isGrave, isRipe, isSpared, lastRuling, owedToRuling, penaltiesFor, penal
 import {cutOf} from './cut.ts'
 import * as filing from './filing.ts'
 import {numbersOn} from './numbers.ts'
-import {penaltyPaper} from './penalty.paper.ts'
-import {amountWords, offenceWords, penaltyWords, termsOf} from './wording.ts'
+import {penaltyPaper, powerCited} from './penalty.paper.ts'
+import {act, amountWords, offenceWords, penaltyWords, termsOf} from './wording.ts'
 
 const {problemAt} = filing
 
@@ -151,7 +151,7 @@ export const penaltyOrdered = stepKind({
     const orderId = await filing.enter(work, at, step, {
       ...orderOf(details),
       subject: `ลงโทษ${penaltyWords(details)}`,
-      cites: offenceWords(details),
+      cites: `${powerCited(at, details.serious, lastRuling(at) !== undefined)} แห่ง${act} เพราะกระทำ${offenceWords(details)}`,
       cancels: replaced?.details.orderId ?? null,
       note: {penalty: details.penalty, penaltyTerms: termsOf(details), penaltySection: offenceWords(details)},
     })

@@ -3,13 +3,13 @@ import {leftOn} from '../branch/basis.ts'
 import {penalties} from '../docket/details.ts'
 import type {Step} from '../docket/dossier.ts'
 import {last, stateOf} from '../docket/standing.ts'
-import {decisionOf} from '../judged/facts.ts'
 import {superiorOf} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {facts, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'
 import {
   appealOf,
+  decisionOf,
   isAfter,
   isGone,
   isGrave,
