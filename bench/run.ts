@@ -14,6 +14,7 @@ const measures = [
   'compliance',
   'import',
   'ledger',
+  'report-flood',
 ]
 
 for (const measure of measures) {

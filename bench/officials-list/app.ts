@@ -23,5 +23,6 @@ server.listen(0, '127.0.0.1', () => process.send?.({port: (server.address() as A
 process.on('disconnect', () => process.exit())
 process.on('message', (asked) => {
   if (asked === 'memory') process.send?.({rss: process.memoryUsage.rss()})
+  else if (asked === 'processor') process.send?.(process.cpuUsage())
   else process.exit(0)
 })

@@ -33,8 +33,9 @@ export function reportRoutes(router: Routes, parts: Parts): void {
     },
     async submit(ctx) {
       const letter = readForm(letterInput, ctx.state.body, signatureProblems(ctx.state.body))
-      gate.pass(ctx)
-      const {code} = await inWork(parts, asComplainant(ctx.state.caller), (work) => sendLetter(work, parts, letter))
+      const {code} = await gate.pass(ctx, () =>
+        inWork(parts, asComplainant(ctx.state.caller), (work) => sendLetter(work, parts, letter)),
+      )
       return letIn(ctx, parts, visits, {code, isNew: true})
     },
   })

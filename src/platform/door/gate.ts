@@ -1,6 +1,7 @@
 // Lets the letters of strangers in, as many as the office can bear. A person opens the form and takes time to write;
 // a flood does not. Each has a lane of its own, so that a flood uses up nothing of what people need.
 import {randomUUID} from 'node:crypto'
+import {setTimeout as pause} from 'node:timers/promises'
 import {seal, unseal} from '../encryption.ts'
 import type {Ctx} from '../http/context.ts'
 import {Refusal} from '../refusal.ts'
@@ -8,6 +9,7 @@ import type {Parts} from '../slice.ts'
 import {limit} from './allowance.ts'
 
 const writingMs = 20_000
+const longestRestMs = 300
 const validMs = 86_400_000
 
 /** @throws Refusal too-many, unless there is nothing to wait for */
@@ -17,9 +19,25 @@ export function refuseFor(ctx: Ctx, seconds: number): void {
   throw new Refusal('too-many', {key: 'door.wait', values: {count: Math.ceil(seconds / 60)}})
 }
 
+/** One after another, each followed by a rest nine times as long: together they take a tenth of the time. */
+function paced() {
+  let free: Promise<unknown> = Promise.resolve()
+  return <T>(act: () => Promise<T>): Promise<T> => {
+    let began = 0
+    const done = free.then(() => {
+      began = performance.now()
+      return act()
+    })
+    const rest = () => pause(Math.min(9 * (performance.now() - began), longestRestMs))
+    free = done.then(rest, rest)
+    return done
+  }
+}
+
 export function gateOf({keys, clock}: Pick<Parts, 'keys' | 'clock'>) {
   const patient = limit({most: 10, seconds: 300}, {most: 200, seconds: 10})
   const hasty = limit({most: 5, seconds: 600}, {most: 20, seconds: 180})
+  const inTurn = paced()
   /** Tickets that let a letter in, each until it is no longer valid anyway. */
   const spent = new Map<string, number>()
 
@@ -53,8 +71,8 @@ export function gateOf({keys, clock}: Pick<Parts, 'keys' | 'clock'>) {
       return ticket ? 0 : wait
     },
 
-    /** Counts a letter that is about to be kept. @throws Refusal too-many */
-    pass(ctx: Ctx): void {
+    /** Counts a letter, and has it kept when its turn comes. @throws Refusal too-many */
+    pass<T>(ctx: Ctx, keep: () => Promise<T>): Promise<T> {
       const {now, ticket, lane, wait} = standing(ctx)
       refuseFor(ctx, ticket && lane === hasty ? Math.min(wait, writingMs / 1000) : wait)
       lane.take(ctx.state.address, now)
@@ -63,6 +81,7 @@ export function gateOf({keys, clock}: Pick<Parts, 'keys' | 'clock'>) {
         spent.delete(id)
       }
       if (ticket) spent.set(ticket.id, now + validMs)
+      return inTurn(keep)
     },
   }
 }
