@@ -31,7 +31,7 @@ const filesInput = z.object({showsWriter: flag()})
 
 export function followRoutes(router: Routes, parts: Parts, visits: Visits): void {
   const guesses = allowance({most: 10, seconds: 30})
-  const additions = limit({most: 20, seconds: 3600}, {most: 300, seconds: 5})
+  const additions = limit({most: 30, seconds: 600}, {most: 600, seconds: 2})
   const takeFiles = strangersFiles(parts)
   const now = () => Date.parse(parts.clock.now())
   const showing = (form: 'words' | 'files' | null) => (ctx: Ctx, given: Given) =>
@@ -55,6 +55,7 @@ export function followRoutes(router: Routes, parts: Parts, visits: Visits): void
     const found = await following(parts, visits.of(ctx))
     if (!found) throw conflict('publicReport.problem.left')
     refuseFor(ctx, additions.wait(found.sender.id, now()))
+    additions.take(found.sender.id, now())
     return found
   }
 
@@ -67,7 +68,6 @@ export function followRoutes(router: Routes, parts: Parts, visits: Visits): void
     // another tab may have given another code since this page was shown
     if (ctx.state.body.reference !== (await docketById(parts.db, sender.docketId)).reference)
       throw conflict('publicReport.problem.other')
-    additions.take(sender.id, now())
     await inWork(parts, asComplainant(callerOf(ctx)), async (work) => {
       await addToComplaint(work, parts, sender, addition)
       return followAddress

@@ -1,4 +1,5 @@
 import {buffer} from 'node:stream/consumers'
+import {read, write} from '@e965/xlsx'
 import test from 'ava'
 import {Document, ExternalHyperlink, ImageRun, InsertedTextRun, Packer, Paragraph, type ParagraphChild} from 'docx'
 import fc from 'fast-check'
@@ -73,6 +74,18 @@ test('a Word file loses its authors, also those of comments, changes and picture
   t.deepEqual([isClean, all.includes(maker), all.includes('ขอเงิน'), all.includes('ดูหน้านี้')], [true, false, true, true])
   const linked = await word(new ExternalHyperlink({link: 'file:///C:/Users/somsri/a.xlsx', children: []}))
   t.false((await cleanFile('docx', linked)).isClean)
+})
+
+test('a workbook loses its author; one with comments is not clean, as they begin with a name', async (t) => {
+  const workbook = (cell: object) =>
+    write(
+      {SheetNames: ['a'], Sheets: {a: {'!ref': 'A1', A1: {t: 'n', v: 5000, ...cell}}}, Props: {Author: maker}},
+      {type: 'buffer', bookType: 'xlsx'},
+    )
+  const {bytes, isClean} = await cleanFile('xlsx', workbook({}))
+  const back = read(bytes)
+  t.deepEqual([isClean, back.Props?.Author, back.Sheets.a?.A1.v], [true, undefined, 5000])
+  t.false((await cleanFile('xlsx', workbook({c: [{a: maker, t: `${maker}: ดูช่องนี้`}]}))).isClean)
 })
 
 test('no damage to a file makes a fault', async (t) => {

@@ -46,11 +46,13 @@ export async function cleanOffice(given: Buffer): Promise<Cleaned> {
   const zip = await fromBufferPromise(given, {lazyEntries: true})
   if (zip.entryCount > mostParts) return {bytes: given, isClean: false}
   const parts: (Cleaned & {name: string})[] = []
+  // a small file must not make much work
+  const room = Math.min(mostInflated, 30 * given.length + 1024 * 1024)
   let inflated = 0
   for await (const entry of zip.eachEntry()) {
     // the reader stops a part that is larger than it says
     inflated += entry.uncompressedSize
-    assertWithin(inflated, mostInflated, parts.length)
+    assertWithin(inflated, room, parts.length)
     const name = entry.fileName
     if (!name.endsWith('/'))
       parts.push({name, ...cleanPart(name, await buffer(await zip.openReadStreamPromise(entry)))})

@@ -2,9 +2,9 @@
 import {inflateSync} from 'node:zlib'
 import {assertWithin, type Cleaned} from './cleaned.ts'
 
-/** Comments, forms, signatures, other files, a program's own data, a password: none of these can be blanked. */
+/** Comments, forms, signatures, other files and their places, a program's own data, a password: none of these can be blanked. */
 const telling =
-  /\/(Encrypt|EmbeddedFiles?|Filespec|ByteRange|PieceInfo|PTEX\.FileName|Author|T|Fields\s{0,9}\[\s{0,9}\d+)(?![\w.])/
+  /\/(Encrypt|EmbeddedFiles?|Filespec|ByteRange|PieceInfo|PTEX\.FileName|Author|T|Fields\s{0,9}\[\s{0,9}\d+)(?![\w.])|\(file:/
 
 const inPictures = ['Exif\0\0', 'Photoshop 3.0\0', 'ns.adobe.com/xap']
 
