@@ -10,7 +10,7 @@ import {possible, stepKind} from '../step/step.ts'
 
 const toldIn = (dossier: Dossier) => ever({...dossier, who: null}, 'told').map(({details}) => details.what)
 
-/** What the complainant still has to be told. The result of a docket that was joined is told from the other one. */
+/** What the complainant still has to be told. A docket that was joined has no result of its own. */
 export function owedWord(dossier: Dossier): 'receipt' | 'result' | null {
   const [{state}, told] = [dossier.docket, toldIn(dossier)]
   if (isEnd(state) && state !== 'joined') return told.includes('result') ? null : 'result'
@@ -30,7 +30,8 @@ export const told = stepKind({
   area: 'complainant',
   about: 'docket',
   by: 'keep',
-  when: (now) => possible(now.docket.kind === 'complaint' && (!isEnd(now.docket.state) || owedWord(now) !== null)),
+  when: (now) =>
+    possible(now.docket.kind === 'complaint' && !(isEnd(now.docket.state) && toldIn(now).includes('result'))),
   letter: 'optional',
   words: 'optional',
   own: ['words'],
