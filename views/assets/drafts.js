@@ -33,7 +33,7 @@ document.addEventListener('input', ({target}) => {
 })
 
 document.addEventListener('submit', ({target}) => {
-  if (target.getAttribute('action') === '/sign-out') sessionStorage.clear()
+  if (target.matches('[action="/sign-out"], [data-leaves]')) sessionStorage.clear()
   for (const text of target.querySelectorAll(fields)) {
     if (sessionStorage.getItem(keyOf(text)) !== null) sessionStorage.setItem(`sent ${keyOf(text)}`, 'yes')
   }
