@@ -20,6 +20,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   if (has('committee-secretary')) {
     const kept = {unitId: {$in: units('committee-secretary')}}
     for (const subject of papers) allow(['read', 'keep'], subject, kept)
+    allow('place', 'AgendaOffer', kept)
     // people and posts to which he may give a seat; he sees only their names
     for (const subject of ['Official', 'Position']) allow('seat', subject, kept)
     allow(['grant', 'revoke'], 'RoleGrant', {...kept, role: 'committee-member', scopeKind: 'committee'})

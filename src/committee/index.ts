@@ -22,9 +22,18 @@ import {committeeTies} from './ties.ts'
 
 export {namesTyped} from './agenda/agenda-item.ts'
 export {conflictsOf} from './agenda/recusal.ts'
+export type {Reached} from './offer/source.actions.ts'
+export {committeeOfProvince, itemBefore, type Matter, mattersOf, meetingsAhead} from './offer/source.store.ts'
 export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.ts'
 
 export const conflictsAmong = later(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)
+
+const source = () => import('./offer/source.actions.ts')
+export const offerSecret = later(async () => (await source()).offerSecret)
+export const peopleReached = later(async () => (await source()).peopleReached)
+export const addParties = later(async () => (await source()).addParties)
+export const takeBack = later(async () => (await source()).takeBack)
+export const placePastSecretary = later(async () => (await source()).placePastSecretary)
 
 export const committee: Slice = {
   name: 'committee',

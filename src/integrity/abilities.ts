@@ -1,6 +1,7 @@
 import type {Abilities, DefineAbilities} from '../platform/access/ability.ts'
 import type {Office} from '../platform/access/mandate.ts'
 import {desks, disciplineMatter, docketSubject} from './docket/docket.ts'
+import {matterAbilities} from './resolution/withheld.ts'
 import {barredPapers, dutiesHeld, keptPapers, lapsedDuties} from './ties.ts'
 
 /** `inquire`: the steps of a committee. `keep`: all others. `assign`: who works on it, and who may not know of it. */
@@ -17,6 +18,7 @@ export const abilities: DefineAbilities = (define) => {
   const {accountId, officialId} = actor
   const entering = provinces('hr-head', 'hr-officer', 'head-of-office')
   allow('enter', docketSubject, {unitId: {$in: entering}})
+  allow('count', docketSubject, {unitId: {$in: provinces(...desks, 'chief-auditor', 'auditor')}})
   for (const desk of desks)
     allow(['read', 'inquire', 'keep', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
   allow('read', docketSubject, {unitId: {$in: commanded(define)}, state: {$ne: 'received'}})
@@ -26,6 +28,7 @@ export const abilities: DefineAbilities = (define) => {
     allow(ofDuty[duty as keyof typeof ofDuty], 'DocketDuty', {accountId, duty, ...inForce})
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
   paperAbilities(define)
+  matterAbilities(define)
 }
 
 /** The provinces in which he has an office's power over discipline. A delegation of all matters does not give it. */

@@ -11,12 +11,15 @@ import {hasLists} from './docket/tabs.ts'
 import {judgedDockets, judgedRecords} from './judged/judged.ts'
 import {ownTiles} from './own/own.tiles.ts'
 import {reportDoor} from './report/report.door.ts'
+import {matterListener} from './resolution/listener.ts'
+import {matterTies} from './resolution/withheld.ts'
+import {mayCount, statisticsAddress} from './statistics/statistics.ts'
 import {integrityTies} from './ties.ts'
 
 export const integrity: Slice = {
   name: 'integrity',
   abilities,
-  ties: integrityTies,
+  ties: async (...asked) => Object.assign({}, ...(await Promise.all([integrityTies(...asked), matterTies(...asked)]))),
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
   records: {...docketRecords, ...judgedRecords},
   door: {...reportDoor, read: async () => (await import('./report/report.routes.ts')).reportRoutes},
@@ -29,6 +32,13 @@ export const integrity: Slice = {
       under: ['/integrity'],
       shows: (ability, actor) => actor.kind === 'account' && hasLists(ability),
     },
+    {
+      label: 'tally.many',
+      href: statisticsAddress,
+      icon: 'lock',
+      seldom: () => true,
+      shows: (ability, actor) => actor.kind === 'account' && mayCount(ability) && !hasLists(ability),
+    },
   ],
   tiles: tilesOf(
     admissionTiles,
@@ -37,16 +47,21 @@ export const integrity: Slice = {
     later(async () => (await import('./clock/my-work.ts')).clockTiles),
   ),
   tasks: later(async () => (await import('./clock/my-work.ts')).clockTasks),
-  listeners: [
+  listeners: (parts) => [
     {
       hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily'],
       listen: later(async () => (await import('./docket/watch/watch.ts')).followChanges),
     },
+    matterListener(parts),
   ],
   jobs: {
     'integrity.guard': later(async () => (await import('./docket/watch/watch.ts')).guardAll),
     'integrity.follow-members': later(async () => (await import('./inquiry/follow.job.ts')).followNightly),
   },
   papers: {[disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep},
+  panels: async (parts, caller, of, lang) =>
+    of.subject === 'AgendaItem'
+      ? (await import('./resolution/resolution.panel.ts')).itemPanels(parts, caller, of, lang)
+      : [],
   sends: async () => [(await import('./step/paper.ts')).stepPaper],
 }

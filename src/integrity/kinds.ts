@@ -16,6 +16,8 @@ import {penaltyServed} from './penalty/receipt.ts'
 import {closed, reportedUp, superiorAnswered} from './penalty/report.ts'
 import {broughtBack, suspended, suspensionReviewed} from './penalty/suspension.ts'
 import {postStated} from './power/post.ts'
+import {committeeAnswered, resolved} from './resolution/resolved.ts'
+import {sentToCommittee} from './resolution/sending.ts'
 import {groundsDecided} from './screening/grounds.ts'
 import {joined} from './screening/joined.ts'
 import {screened} from './screening/screened.ts'
@@ -49,6 +51,9 @@ export const kinds: readonly StepKind[] = [
   accusedDied,
 
   // resolution
+  sentToCommittee,
+  committeeAnswered,
+  resolved,
 
   // penalty and appeal
   penaltyOrdered,

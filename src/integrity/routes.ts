@@ -9,6 +9,8 @@ import {grievanceRoutes} from './grievance/grievance.routes.ts'
 import {receiptRoutes} from './inquiry/receipt.routes.ts'
 import {judgedRoutes} from './judged/judged.routes.ts'
 import {ownRoutes} from './own/own.routes.ts'
+import {resolutionRoutes} from './resolution/resolution.routes.ts'
+import {statisticsRoutes} from './statistics/statistics.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
 export const routes: DefinePages = (router, parts) => {
@@ -23,4 +25,6 @@ export const routes: DefinePages = (router, parts) => {
   complainantRoutes(router, parts)
   receiptRoutes(router, parts)
   grievanceRoutes(router, parts)
+  resolutionRoutes(router, parts)
+  statisticsRoutes(router, parts)
 }

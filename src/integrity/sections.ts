@@ -8,15 +8,17 @@ import type {Reading, Section} from './docket/section.ts'
 import {committeeSection} from './inquiry/committee.page.ts'
 import {fileSection} from './penalty/penalty.page.ts'
 import {governorSection, powerSection} from './power/power.page.ts'
+import {coverSection} from './resolution/cover.ts'
+import {beforeCommittee} from './resolution/resolution.panel.ts'
 import {joinedSection, similarSection} from './screening/joined.page.ts'
 
 /** Above what is next. */
 const top: Section[] = [governorSection, registerSection, fileSection]
 
 /** Between what is next and the complaint. */
-const main: Section[] = [clockSection, committeeSection, similarSection, joinedSection]
+const main: Section[] = [clockSection, committeeSection, similarSection, joinedSection, beforeCommittee]
 
-const aside: Section[] = [powerSection, complainantSection, peopleSection]
+const aside: Section[] = [powerSection, complainantSection, peopleSection, coverSection]
 
 export async function sectionsOf(reading: Reading): Promise<Sections> {
   const shown = async (sections: Section[]) =>

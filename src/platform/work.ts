@@ -117,13 +117,24 @@ async function attemptWork<T>(
   if (written.size > 0 && happenings.length + events.length === 0)
     throw new Error(`written without a trail record: ${[...written].join(', ')}`)
   await work.flush()
-  for (const listener of parts.listeners) {
-    const heard = heardBy(listener, events)
-    if (heard.length > 0) await listener.listen(work, heard)
-  }
+  await tellListeners(parts.listeners, work, events)
   if (caller.submission && typeof result === 'string')
     await db.updateTable('submission').set({location: result}).where('id', '=', caller.submission).execute()
   return result
+}
+
+const mostRounds = 10
+
+/** What a listener records and flushes is heard in turn. */
+async function tellListeners(listeners: readonly Listener[], work: Work, events: Recorded[]): Promise<void> {
+  for (let round = 0; events.length > 0; round += 1) {
+    if (round === mostRounds) throw new Error(`listeners do not come to rest: ${events[0]?.type}`)
+    const fresh = events.splice(0)
+    for (const listener of listeners) {
+      const heard = heardBy(listener, fresh)
+      if (heard.length > 0) await listener.listen(work, heard)
+    }
+  }
 }
 
 /** Tables that serve the program rather than the office's records: writing to them needs no event. */

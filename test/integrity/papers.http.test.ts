@@ -49,3 +49,19 @@ once('a paper is a draft without a day until it is signed, and secret on its way
   t.regex(signed, new RegExp(`${officer.name}[\\s\\S]*ผู้เสนอ[\\s\\S]*เห็นชอบตามที่เสนอ[\\s\\S]*${governor.name}`))
   t.deepEqual([marks(draft), marks(signed)], [2, 2])
 })
+
+once('the cover sheet has the entry and an index of the steps, for those who may read the docket', async (t) => {
+  const {docket, officer, accused} = await docketOffice(t)
+  const {address, take, reference} = await docket({anonymous: 1})
+  await take('note', {words: 'โทรนัดพยาน'})
+  const {text} = await officer.get(`${address}/cover`)
+  t.regex(
+    text,
+    new RegExp(`${reference}[\\s\\S]*ไม่ลงชื่อ[\\s\\S]*${accused.name}[\\s\\S]*ขอเงินก่อนเบิกจ่าย[\\s\\S]*บันทึกประจำวัน`),
+  )
+  t.is(marks(text), 2)
+  t.deepEqual(
+    [(await officer.get(`${address}/cover?as=word`)).status, (await accused.get(`${address}/cover`)).status],
+    [200, 404],
+  )
+})

@@ -5,6 +5,9 @@ const byDocket: May = 'everybody'
 
 const hasLists: May = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor']
 
+const keepDesks = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const satisfies May
+const counts: May = [...keepDesks, 'chief-auditor', 'auditor']
+
 const form = (path: string, may: May = byDocket) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
 export const integrityAddresses: Record<string, May> = {
@@ -53,6 +56,15 @@ export const integrityAddresses: Record<string, May> = {
   'GET /integrity/dockets/:id/order-receipt': byDocket,
 
   // resolution and statistics
+  'GET /integrity/statistics': counts,
+  'GET /integrity/statistics/print': counts,
+  'GET /integrity/statistics/export.xlsx': counts,
+  'GET /integrity/statistics/ministry.xlsx': keepDesks,
+  'GET /integrity/dockets/:id/cover': byDocket,
+  'GET /integrity/items/:item': byDocket,
+  'GET /integrity/items/:item/steps/:step/paper': byDocket,
+  'GET /integrity/items/:item/files/:file': byDocket,
+  ...form('/integrity/dockets/:id/steps/:step/placing'),
 
   // penalty and grievance
   ...form('/integrity/grievances/new', ['hr-head', 'hr-officer', 'head-of-office']),

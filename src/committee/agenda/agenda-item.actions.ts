@@ -78,6 +78,12 @@ const assertKind = (meeting: MeetingTable, kind: string, {kind: wanted}: ItemInp
     throw invalidField('kind', 'agenda.problem.notItsKind')
 }
 
+/** A disciplinary case that its department sent as secret stays one. */
+function assertSecret({kind, secrecy}: ItemInput): void {
+  const wrong = [...(kind === 'serious-discipline' ? [] : ['kind']), ...(secrecy === 'open' ? ['secrecy'] : [])]
+  if (wrong.length > 0) throw invalid(wrong.map((field) => ({field, message: {key: 'agenda.problem.staysSecret'}})))
+}
+
 /** Puts a matter last in its part of the agenda. @returns its id */
 export async function addItem(work: Work, meetingId: string, given: ItemInput): Promise<string> {
   const meeting = await agendaOf(work, meetingId)
@@ -134,6 +140,7 @@ export async function changeItem(work: Work, meetingId: string, id: string, give
   const committee = await committeeOf(work.db, meeting.committeeId)
   assertKind(meeting, committee.kind, given)
   const {parties, version: _version, part, ...words} = given
+  if (row.sourceId !== null && row.kind === 'serious-discipline' && row.secrecy !== 'open') assertSecret(given)
   const moved = Number(part) !== row.part
   if (moved && row.toldOn !== null) throw invalidField('part', 'agenda.problem.numbersTold')
   const people = await readParties(work, meeting.unitId, parties)

@@ -127,6 +127,8 @@ export type ItemRead = DecisionRead & {
   keepers: readonly KeeperRecusalTable[]
   leaders: readonly {leaderId: string; officialId: string}[]
   from: {href: string; number: number; year: number} | null
+  /** From the department that brought the matter. */
+  brought: Panel[]
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
 }
@@ -174,6 +176,7 @@ export function itemPage(read: ItemRead, reader: MeetingReader) {
     copies: keeps ? copiesCard({row, item}, read.copies) : null,
     concerned: keeps ? concernedOf(read, reader) : null,
     decision: decisionOf(read, keeps, reader),
+    brought: read.brought,
     panels,
     history: history.events,
     allHistory: history.all,

@@ -183,6 +183,7 @@ async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
     ballots: resolution ? await ballotsOf(parts.db, resolution.id) : [],
     confirmed: (await visibleMinutes(parts.db, caller.ability, row.id))?.state === 'confirmed',
     tasks: resolution ? await tasksOf(parts.db, resolution.id) : [],
+    brought: await panelsOf(parts, caller, {subject: itemSubject, id: item.id}, lang),
     panels: resolution ? await panelsOf(parts, caller, {subject: resolutionSubject, id: resolution.id}, lang) : [],
     history: await timelineFor(parts, caller, itemSubject, item.id, lang),
   }

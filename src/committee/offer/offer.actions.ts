@@ -1,3 +1,4 @@
+import {can} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {conflict, invalid, invalidField, notFound, type Problem} from '../../platform/refusal.ts'
 import type {OfferKind, Parts} from '../../platform/slice.ts'
@@ -6,6 +7,7 @@ import type {Caller, Work} from '../../platform/work.ts'
 import {agendaOf, putOnAgenda} from '../agenda/agenda-item.actions.ts'
 import {conflictsAmong} from '../agenda/recusal-finding.ts'
 import {lockedCommittee} from '../meeting/meeting.store.ts'
+import type {MeetingTable} from '../tables.ts'
 import {allOffers, committeesOfProvince, type OfferRow, offersOf, undecidedFrom, waitingOffers} from './offer.store.ts'
 import {concernedIn, type OfferInput, offerKinds, type PlacingInput} from './offer.ts'
 import type {OfferTable} from './tables.ts'
@@ -85,7 +87,7 @@ export async function offerRecords(work: Work, parts: Parts, given: OfferInput):
 async function offerKept(work: Work, id: string, version: number): Promise<OfferRow> {
   const seen = (await offersFor(work, work)).find((row) => row.id === id)
   const row = await allOffers.locked(work, id, null)
-  if (row.state === 'waiting' && !seen) throw notFound()
+  if (!can(work.ability, 'place', 'AgendaOffer', row) || (row.state === 'waiting' && !seen)) throw notFound()
   if (!seen || row.version !== version) throw conflict('offer.problem.dealtWith')
   return seen
 }
@@ -98,9 +100,14 @@ export async function placeOffer(work: Work, id: string, {meetingId, part, versi
   const offer = await offerKept(work, id, version)
   const meeting = await agendaOf(work, meetingId)
   if (meeting.committeeId !== offer.committeeId) throw invalidField('meetingId', 'form.choiceRequired')
-  const {title, background, proposal, secrecy, subject, subjectId} = offer
+  return {id: await putOffered(work, offer, meeting, Number(part)), meetingId}
+}
+
+export async function putOffered(work: Work, offer: OfferTable, meeting: MeetingTable, part: number): Promise<string> {
+  const {kind, title, background, proposal, secrecy, subject, subjectId} = offer
   const matter = {
-    part: Number(part),
+    part,
+    kind,
     title,
     background: [background, offer.note].filter((each) => each !== null).join('\n\n') || null,
     proposal,
@@ -110,7 +117,7 @@ export async function placeOffer(work: Work, id: string, {meetingId, part, versi
   }
   const itemId = await putOnAgenda(work, meeting, matter, concernedIn(offer))
   await allOffers.update(work, offer, {state: 'placed', itemId})
-  return {id: itemId, meetingId}
+  return itemId
 }
 
 export async function refuseOffer(work: Work, id: string, {reason, version}: {reason: string; version: number}) {

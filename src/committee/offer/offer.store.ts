@@ -29,7 +29,7 @@ export type OfferRow = OfferTable & {committeeName: string}
 export const waitingOffers = (db: Reader, ability: Ability): Promise<OfferRow[]> =>
   named(db)
     .where('agendaOffer.state', '=', 'waiting')
-    .where(visible(ability, 'keep', 'Committee', 'committee'))
+    .where(visible(ability, 'place', 'AgendaOffer', 'agendaOffer'))
     .orderBy('agendaOffer.id')
     .execute()
 

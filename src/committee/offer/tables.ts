@@ -18,6 +18,7 @@ export type OfferTable = Recorded & {
   unitId: string
   subject: string
   subjectId: string
+  kind: string | null
   title: string
   background: string | null
   proposal: string | null

@@ -128,6 +128,13 @@ export type Details = {
   'inquiry-reported': {accusedIds: string[]; opinions: Opinion[]}
 
   'sent-to-committee': {to: Subcommittee}
+  /** `late`: the docket had gone on, and is not moved by it. */
+  'committee-answered': {
+    sentStepId: string
+    outcome: 'carried' | 'lost' | 'noted' | 'withdrawn' | 'refused'
+    resolutionId: string | null
+    late: boolean
+  }
   resolved: {by: Subcommittee; resolutionId: string | null; guilt: Opinion['guilt']; penalty: Penalty | null}
 
   /** `removed`: ให้ออกจากราชการไว้ก่อน. `orderId` is that of the order in the personnel register. */

@@ -23,6 +23,7 @@ const leadsTo: {[K in StepName]?: DocketState | ((details: Details[K]) => Docket
   heard: 'heard',
   'inquiry-reported': 'report',
   'sent-to-committee': 'before-committee',
+  'committee-answered': ({outcome, late}) => (late ? null : outcome === 'carried' ? 'before-committee' : 'report'),
   resolved: 'resolved',
   discharged: 'discharged',
   'penalty-ordered': 'ordered',

@@ -15,7 +15,7 @@ const tabs = [
   {
     label: 'dockets.statistics',
     href: '/integrity/statistics',
-    shows: (ability: Ability) => canSome(ability, 'read', docketSubject),
+    shows: (ability: Ability) => maySome(ability) || canSome(ability, 'count', docketSubject),
   },
 ]
 

@@ -22,9 +22,10 @@ const longest = 20_000
 
 async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
   const {signed, letter, words} = kind
+  const asked = !kind.takenFrom?.(at)
   return {
-    ...(!signed && {onDay: ask.day({first: formatDay(at.today, 'th', 'numeric')})}),
-    ...(letter && {letter: (letter === 'required' ? ask.text : ask.optionalText)(120, {width: 'medium'})}),
+    ...(asked && !signed && {onDay: ask.day({first: formatDay(at.today, 'th', 'numeric')})}),
+    ...(asked && letter && {letter: (letter === 'required' ? ask.text : ask.optionalText)(120, {width: 'medium'})}),
     ...(await kind.asks?.(at)),
     ...(words && {words: (words === 'required' ? ask.lines : ask.optionalLines)(longest, {rows: 6})}),
   }
@@ -49,7 +50,7 @@ export const fieldOf = (
 export async function formOf(kind: StepKind, at: At, t: Translate) {
   const asks = Object.entries(await asksOf(kind, at))
   const files = {kind: 'file', multiple: true, accept: acceptedFiles(), optional: kind.files === 'optional'} as const
-  const all = [...asks, ...(kind.files ? [['files', {field: files}] as const] : [])]
+  const all = [...asks, ...(kind.files && !kind.takenFrom?.(at) ? [['files', {field: files}] as const] : [])]
   return {
     fields: all.map(([name, each]): FieldDefinition => fieldOf(name, labelOf(kind, name, each), each, t)),
     first: Object.fromEntries(asks.flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]]))),
@@ -73,13 +74,20 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
   const {answers, problems} = await readAsks(asks, body)
   const isReadable = problems.every(({field}) => sharedNames.includes(field))
   const refuse: Refuse = (field, key, values) => void problems.push({field, message: values ? {key, values} : {key}})
-  const given = {onDay: at.today, letter: null, words: null, ...answers, uploads} as ask.Answers<ask.Asks> & Shared
+  const from = kind.takenFrom?.(at)
+  const given = {
+    onDay: from?.onDay ?? at.today,
+    letter: from?.letter ?? null,
+    words: null,
+    ...answers,
+    uploads,
+  } as ask.Answers<ask.Asks> & Shared
   const {onDay, letter, words} = given
   // what came after office hours counts as received on a day that is still to come
   const earliest = kind.earliest?.(at) ?? (at.docket.receivedOn < at.today ? at.docket.receivedOn : at.today)
   if (onDay > at.today) refuse('onDay', 'docket.problem.notYet')
-  if (onDay < earliest && !kind.signed) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
-  if (kind.files === 'required' && uploads.length === 0) refuse('files', 'docket.problem.noFile')
+  if (onDay < earliest && !kind.signed && !from) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
+  if (kind.files === 'required' && uploads.length === 0 && !from) refuse('files', 'docket.problem.noFile')
   if (!isReadable) throw invalid(problems)
   const draft = {kind: kind.kind, onDay, letter, words, details: await kind.details(at, given, refuse)} as Draft
   problems.push(...((await kind.problems?.(at, draft)) ?? []))

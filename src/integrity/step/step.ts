@@ -57,6 +57,8 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   own?: readonly ('onDay' | 'letter' | 'words' | 'files')[]
   /** The first day it can bear, where that is not the day on which the complaint came. */
   earliest?(now: Now): Day | undefined
+  /** Another record that gives it its day and number and stands for its files, so that the form asks none of them. */
+  takenFrom?(now: Now): Pick<Draft, 'onDay' | 'letter'> | undefined
   asks?(at: At): A | Promise<A>
   /** From the answers, once each could be read. `refuse` what does not fit together. */
   details(at: At, given: Answers<A> & Shared, refuse: Refuse): Details[K] | Promise<Details[K]>

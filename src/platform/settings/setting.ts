@@ -64,6 +64,8 @@ export const knownSettings = {
   'audit.tort.occurredYears': {kind: 'number', default: 10, min: 1, max: 30},
   // no number was found in the law; this is the length of one cycle of assessments
   'quality.independenceYears': {kind: 'number', default: 5, min: 1, max: 20},
+  // no law sets it
+  'integrity.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
 } satisfies Record<string, SettingDefinition>
 
 export type SettingKey = keyof typeof knownSettings

@@ -1,0 +1,56 @@
+import type {Actor} from '../../platform/access/actor.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import type {Recorded} from '../../platform/work.ts'
+import {docketSubject, stepSubject} from '../docket/docket.ts'
+
+const offered = (db: Reader) =>
+  db
+    .selectFrom('agendaOffer')
+    .innerJoin('docketStep', 'docketStep.id', 'agendaOffer.subjectId')
+    .where('agendaOffer.subject', '=', stepSubject)
+
+/** The offers and items of dockets that are closed to him. */
+export const barredMatters = (db: Reader, {accountId, officialId}: Actor) =>
+  offered(db)
+    .innerJoin('docketBar', 'docketBar.docketId', 'docketStep.docketId')
+    .leftJoin('agendaItem', (on) =>
+      on.on('agendaItem.sourceSubject', '=', stepSubject).onRef('agendaItem.sourceId', '=', 'docketStep.id'),
+    )
+    .select(['agendaOffer.id as offerId', 'agendaItem.id as itemId'])
+    .where('docketBar.liftedReason', 'is', null)
+    .where((where) =>
+      where.or([where('docketBar.accountId', '=', accountId), where('docketBar.officialId', '=', officialId)]),
+    )
+    .execute()
+
+/** The dockets with a matter in a committee that these events are about; all, if seats, roles or families changed. */
+export async function docketsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+  const of = (subject: string) => ['', ...events.flatMap((event) => (event.subject === subject ? event.subjectId : []))]
+  const resolved = db.selectFrom('resolution').select('itemId').where('id', 'in', of('Resolution'))
+  const sources = db
+    .selectFrom('agendaItem')
+    .select('sourceId')
+    .where((where) =>
+      where.or([
+        where('id', 'in', of('AgendaItem')),
+        where('id', 'in', resolved),
+        where('meetingId', 'in', of('Meeting')),
+      ]),
+    )
+  const isAll = events.some(({subject}) => ['Committee', 'RoleGrant', 'Account', 'OfficialFamily'].includes(subject))
+  const rows = await offered(db)
+    .select('docketStep.docketId')
+    .distinct()
+    .$if(!isAll, (query) =>
+      query.where((where) =>
+        where.or([
+          where('docketStep.docketId', 'in', of(docketSubject)),
+          where('docketStep.id', 'in', of(stepSubject)),
+          where('docketStep.id', 'in', sources),
+        ]),
+      ),
+    )
+    .orderBy('docketStep.docketId')
+    .execute()
+  return rows.map(({docketId}) => docketId)
+}

@@ -1,0 +1,128 @@
+import {showDocument} from '../../platform/documents/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
+import {queryOf} from '../../platform/http/query.ts'
+import {sendWorkbook} from '../../platform/http/send-workbook.ts'
+import {notFound} from '../../platform/refusal.ts'
+import {readSetting} from '../../platform/settings/index.ts'
+import {type WrittenCell, workbookPieces} from '../../platform/sheets/write-workbook.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {endOfTime} from '../../platform/thai/day.ts'
+import {fiscalYearEnd, fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
+import {inWork} from '../../platform/work.ts'
+import {docketsFor, maySome} from '../docket/access.store.ts'
+import {dockets} from '../docket/docket.store.ts'
+import {docketTabs} from '../docket/tabs.ts'
+import {thai} from '../step/paper.ts'
+import {ministrySheet} from './ministry.ts'
+import {withoutSmall} from './small-numbers.ts'
+import {
+  type Asked,
+  addressOf,
+  notesOf,
+  type Read,
+  reports,
+  sheetOf,
+  shownTables,
+  statisticsPage,
+  tablesOf,
+  titleOf,
+} from './statistics.page.ts'
+import {commonDockets, readYear} from './statistics.store.ts'
+import {figuresOf, mayCount, statisticsAddress} from './statistics.ts'
+
+export function statisticsRoutes(router: Routes, parts: Parts): void {
+  router.get(statisticsAddress, (ctx) => showStatistics(ctx as Ctx, parts))
+  router.get(`${statisticsAddress}/print`, (ctx) => showPaper(ctx as Ctx, parts))
+  router.get(`${statisticsAddress}/export.xlsx`, (ctx) => sendFigures(ctx as Ctx, parts))
+  router.get(`${statisticsAddress}/ministry.xlsx`, (ctx) => sendCases(ctx as Ctx, parts))
+}
+
+const [yearsOffered, yearsKept] = [5, 100]
+
+/** What cannot be read, or is not open to him, is replaced by the usual choice. @throws Refusal not-found */
+function askedIn(ctx: Ctx, {clock}: Parts) {
+  const [{ability}, query, now] = [ctx.state.caller, queryOf(ctx), fiscalYearOf(clock.today())]
+  const editions = [...(maySome(ability) ? ['own' as const] : []), ...(mayCount(ability) ? ['public' as const] : [])]
+  const edition = editions.find((each) => each === query.edition) ?? editions[0]
+  if (!edition) throw notFound()
+  const typed = Number(query.year)
+  const isYear = Number.isInteger(typed) && typed <= now && typed > now - yearsKept
+  const year = isYear ? typed : edition === 'own' ? now : now - 1
+  const asked: Asked = {year, edition, report: reports.find((each) => each === query.report) ?? 'committee'}
+  const years = new Set([...Array.from({length: yearsOffered}, (_, back) => now - back), year])
+  return {asked, editions, years: [...years]}
+}
+
+/** Others get only a year that has ended, as it stood on its last day: two days' figures would differ by one docket. */
+async function readFigures(ctx: Ctx, {db, clock}: Parts, asked: Asked): Promise<Read> {
+  const [{ability}, today, {year}] = [ctx.state.caller, clock.today(), asked]
+  const least = await readSetting(db, 'integrity.smallestShown', today)
+  if (asked.edition === 'own') {
+    const read = await readYear(db, docketsFor(db, ability), year, endOfTime)
+    return {...asked, least, until: today, figures: figuresOf(read, year, today)}
+  }
+  const until = fiscalYearEnd(year)
+  if (until >= today) return {...asked, least, until, figures: null}
+  const read = await readYear(db, (await commonDockets(db, ability, today)).dockets, year, until)
+  return {...asked, least, until, figures: withoutSmall(figuresOf(read, year, until), least)}
+}
+
+async function showStatistics(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{asked, ...choices}, t] = [askedIn(ctx, parts), wordsFor(ctx)]
+  const page = statisticsPage(await readFigures(ctx, parts, asked), choices, ctx.state.lang, t)
+  show(ctx, parts, 'integrity/statistics/show', {
+    ...page,
+    ...docketTabs(ctx.state.caller.ability, statisticsAddress, t),
+  })
+}
+
+/** @throws Refusal not-found: there are none yet */
+async function endedFigures(ctx: Ctx, parts: Parts): Promise<Read> {
+  const read = await readFigures(ctx, parts, askedIn(ctx, parts).asked)
+  if (!read.figures) throw notFound()
+  return read
+}
+
+async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await endedFigures(ctx, parts)
+  await showDocument(ctx, parts, 'integrity/statistics/print', {
+    title: titleOf(read, thai),
+    crumbs: [],
+    back: addressOf(read),
+    secrecy: read.edition === 'own' ? 'ลับ' : null,
+    office: await readSetting(parts.db, 'office.name', parts.clock.today()),
+    tables: shownTables(tablesOf(read, 'th', thai)),
+    notes: notesOf(read, thai),
+  })
+}
+
+type Written = {headings: string[]; rows: WrittenCell[][]; widths: number[]}
+
+async function workbookOf(sheet: string, {rows, ...written}: Written): Promise<Buffer> {
+  async function* each() {
+    yield* rows
+  }
+  return Buffer.concat(await Array.fromAsync(workbookPieces({sheet, ...written, rows: each()})))
+}
+
+async function sendFigures(ctx: Ctx, parts: Parts): Promise<void> {
+  const [read, t] = [await endedFigures(ctx, parts), wordsFor(ctx)]
+  const sheet = {...sheetOf(read, ctx.state.lang, t), widths: [70, 18, 18, 18]}
+  sendWorkbook(ctx, sheet.headings[0] ?? '', await workbookOf(String(read.year), sheet))
+}
+
+/** Each docket's own trail tells that it went out: one event for all would tell how many there are. */
+async function sendCases(ctx: Ctx, parts: Parts): Promise<void> {
+  const {asked, editions} = askedIn(ctx, parts)
+  if (!editions.includes('own')) throw notFound()
+  const {caller} = ctx.state
+  const among = docketsFor(parts.db, caller.ability).where('docket.caseOn', 'is not', null)
+  const cases = await readYear(parts.db, among, asked.year, endOfTime)
+  const sheet = ministrySheet(cases)
+  const bytes = await workbookOf('ลับ', {...sheet, widths: sheet.headings.map(() => 22)})
+  await inWork(parts, caller, async (work) => {
+    for (const docket of cases) dockets.tell(work, docket, 'exported')
+  })
+  sendWorkbook(ctx, `(ลับ) การดำเนินการทางวินัย ปีงบประมาณ ${asked.year}`, bytes)
+}

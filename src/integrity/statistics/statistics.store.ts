@@ -1,0 +1,87 @@
+// Reads the complaints of a fiscal year in a fixed number of queries.
+import type {Ability} from '../../platform/access/ability.ts'
+import {visible} from '../../platform/access/visible.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {holders} from '../../platform/identity/index.ts'
+import type {Day} from '../../platform/thai/day.ts'
+import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
+import {type docketsFor, notBarred} from '../docket/access.store.ts'
+import {docketSubject} from '../docket/docket.ts'
+import type {Step} from '../docket/dossier.ts'
+import {watchersOn} from '../docket/guard.store.ts'
+
+type Dockets = ReturnType<typeof docketsFor>
+
+/**
+ * The dockets behind figures that leave the office. They are the same for every reader: one that is closed to anybody
+ * who has figures of his own is left out, or he would find it as the difference.
+ */
+export async function commonDockets(db: Reader, ability: Ability, today: Day): Promise<{dockets: Dockets}> {
+  const watchers = await watchersOn(db, today)
+  const counting = db
+    .selectFrom('account')
+    .where((where) =>
+      where.or([
+        where('id', 'in', holders(db, ['chief-auditor', 'auditor'], today)),
+        where('id', 'in', ['', ...watchers.flatMap(({accountId}) => accountId ?? [])]),
+      ]),
+    )
+  const closed = db
+    .selectFrom('docketBar')
+    .select('docketId')
+    .where('liftedReason', 'is', null)
+    .where((where) =>
+      where.or([
+        where('accountId', 'in', counting.select('id')),
+        where('officialId', 'in', counting.select('officialId')),
+      ]),
+    )
+  const dockets = db
+    .selectFrom('docket')
+    .where(visible(ability, 'count', docketSubject, 'docket'))
+    .where(notBarred(ability))
+    .where('docket.id', 'not in', closed)
+  // a query cannot be the value of a promise
+  return {dockets}
+}
+
+/** Those that came in a year, with the steps taken until a day. One that was joined to another counts with that. */
+export async function readYear(db: Reader, among: Dockets, year: number, until: Day) {
+  const dockets = among
+    .where('docket.kind', '=', 'complaint')
+    .where('docket.joinedToId', 'is', null)
+    .where('docket.receivedOn', '>=', fiscalYearStart(year))
+    .where('docket.receivedOn', '<=', fiscalYearEnd(year))
+  const ids = dockets.select('docket.id')
+  const [rows, accused, steps] = await Promise.all([
+    dockets
+      .select(['id', 'unitId', 'reference', 'title', 'category', 'channel', 'receivedOn', 'caseOn'])
+      .orderBy('receivedOn')
+      .orderBy('id')
+      .execute(),
+    db
+      .selectFrom('accused')
+      .selectAll()
+      .where('docketId', 'in', ids)
+      .where('removedReason', 'is', null)
+      .orderBy('id')
+      .execute(),
+    db
+      .selectFrom('docketStep')
+      .select(['id', 'docketId', 'accusedId', 'kind', 'place', 'onDay', 'letter', 'details'])
+      .where('docketId', 'in', ids)
+      .where('state', '=', 'done')
+      .where('onDay', '<=', until)
+      .orderBy('place')
+      .execute(),
+  ])
+  const people = Map.groupBy(accused, ({docketId}) => docketId)
+  const taken = Map.groupBy(steps, ({docketId}) => docketId)
+  return rows.map((row) => ({
+    ...row,
+    accused: people.get(row.id) ?? [],
+    steps: (taken.get(row.id) ?? []).map((step) => ({...step, details: JSON.parse(step.details)}) as Step),
+  }))
+}
+
+export type DocketOfYear = Awaited<ReturnType<typeof readYear>>[number]
