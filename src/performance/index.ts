@@ -65,6 +65,8 @@ export const performance: Slice = {
       href: agreementsAddress,
       icon: 'flag',
       under: [indicatorsAddress],
+      // the HR group needs its room for complaints
+      seldom: (ability) => canSome(ability, 'draft', 'Order'),
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'Agreement'),
     },
     {

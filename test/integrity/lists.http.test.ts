@@ -57,7 +57,7 @@ test('an officer who is on no docket has the lists, empty; others have none', as
   const before = (await other.get('/integrity/complaints')).text
   await docket()
   t.is((await other.get('/integrity/complaints')).text, before)
-  t.regex((await other.get('/')).text, /href="\/integrity\/complaints"/)
+  t.regex((await other.get('/')).text, /rail-link" href="\/integrity\/complaints"/)
   t.is((await accused.get('/integrity/complaints')).status, 404)
   t.notRegex((await accused.get('/')).text, /integrity/)
 })
