@@ -1,7 +1,6 @@
 // The numbers of the law on discipline, by plain names. Each stands in a rule, where the office may have set its own.
 import {numbersInForce} from '../compliance/index.ts'
 import type {Reader} from '../platform/db/database.ts'
-import {percentRoundedDown} from '../platform/rules/decimal.ts'
 import type {Parts} from '../platform/slice.ts'
 import type {Day} from '../platform/thai/day.ts'
 
@@ -18,7 +17,6 @@ export const lawNumbers = {
   minorDecisionDays: civil('minor-case-time', 'decisionDays'),
 
   leastMembers: civil('inquiry-committee-composition', 'leastMembers'),
-  leastQualified: civil('inquiry-committee-composition', 'leastQualified'),
   /** Every meeting needs this share of the members; those on the charge and the opinion `leastPresent` as well. */
   presentPercent: civil('inquiry-committee', 'presentPercent'),
   leastPresent: civil('inquiry-committee', 'leastPresent'),
@@ -75,7 +73,3 @@ export async function lawOf({parts, db}: {parts: Pick<Parts, 'slices'>; db: Read
     return number
   }
 }
-
-/** What a penalty takes from a month's salary. Both are in satang. */
-export const cutOf = (law: Law, salary: number, percent: number, day: Day): number =>
-  percentRoundedDown(salary, percent, law('roundingBaht', day) * 100)

@@ -5,10 +5,13 @@ import {catalogueOf} from '../../src/compliance/catalogue.ts'
 import {type ClockName, clockKinds, isOpen, timingOf} from '../../src/integrity/clock/clock.ts'
 import {clocksOf} from '../../src/integrity/clock/clocks.ts'
 import type {Dossier} from '../../src/integrity/docket/dossier.ts'
+import {quorumOf} from '../../src/integrity/inquiry/quorum.ts'
 import {caseFacts} from '../../src/integrity/judged/case-facts.ts'
 import {appealFacts, complaintFacts, penaltyFacts} from '../../src/integrity/judged/facts.ts'
-import {cutOf, type Law, lawNumbers} from '../../src/integrity/law.ts'
+import {type Law, lawNumbers} from '../../src/integrity/law.ts'
+import {cutOf} from '../../src/integrity/penalty/cut.ts'
 import {translator} from '../../src/platform/messages/index.ts'
+import {percentRoundedDown} from '../../src/platform/rules/decimal.ts'
 import {evaluateByClosures, ruleOf} from '../../src/platform/rules/evaluate.ts'
 import {periodsOf} from '../../src/platform/rules/periods.ts'
 import {readFacts} from '../../src/platform/rules/read-facts.ts'
@@ -119,13 +122,17 @@ test('every number has its rule, and every clock its words', (t) => {
       t.notRegex(say(`deadline.${name}.${part}`, {day: '2027-01-01'}), /[a-z]/i)
 })
 
-test('a cut is the most whole tens of baht that stay within the percentage', (t) => {
-  t.is(cutOf(law, 28_455_00, 4, '2027-01-01'), 1_130_00)
+test('forms and rules count alike: the cut of a salary, and the quorums', (t) => {
   fc.assert(
     fc.property(fc.integer({min: 1, max: 200_000_00}), fc.constantFrom(2, 4), (salary, percent) => {
-      const cut = cutOf(law, salary, percent, '2027-01-01')
-      return cut % 10_00 === 0 && cut * 100 <= salary * percent && (cut + 10_00) * 100 > salary * percent
+      assert.equal(percentRoundedDown(salary / 100, percent, 10) * 100, cutOf(salary, percent, 10_00))
     }),
     {seed: 2570},
   )
+  const day = '2027-01-01'
+  for (let members = 3; members < 12; members++) {
+    const share = Math.ceil((members * law('presentPercent', day)) / 100)
+    t.is(quorumOf('questioning', members, law('leastMembers', day)), share)
+    t.is(quorumOf('charge', members, law('leastMembers', day)), Math.max(share, law('leastPresent', day)))
+  }
 })

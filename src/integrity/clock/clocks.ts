@@ -11,11 +11,11 @@ import {
   dayOf,
   grievanceFacts,
   orderKnownOn,
-  orderOf,
   penaltyFacts,
   proceedingsOf,
 } from '../judged/facts.ts'
 import type {Law} from '../law.ts'
+import {penaltyOf} from '../penalty/course.ts'
 import {type Clock, type Start, starting} from './clock.ts'
 
 /** All that were ever started in the present proceedings, by their day. */
@@ -156,7 +156,7 @@ function ofDecision({facts, start}: On): Clock[] {
 /** Against an order that carries out a ruling there is no second appeal, but the court. */
 function ofAppeal({whose, facts, start, law}: On): Clock[] {
   const {orderKnownOn: knownThen, appealedOn: lawOn, extensions, decidedOn, carriedOutOn} = appealFacts(whose)
-  const knownOn = orderKnownOn(whose, orderOf(whose))
+  const knownOn = orderKnownOn(whose, penaltyOf(whose))
   const rulings = after(whose, ever(whose, 'appealed').at(-1), 'appeal-decided')
   const outcome = rulings[0]?.details.outcome
   const maySue =

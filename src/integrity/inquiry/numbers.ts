@@ -1,30 +1,26 @@
 // The numbers of the law that an inquiry counts with, from the rules.
-import {numberInForce} from '../../compliance/index.ts'
+
 import {holidayCalendar} from '../../platform/settings/index.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import {firstWorkingDay} from '../../platform/thai/deadline.ts'
+import {lawOf} from '../law.ts'
 import type {At} from '../step/step.ts'
 
 const numbers = {
-  factFindingDays: ['fact-finding-time', 'days'],
-  fewestMembers: ['inquiry-committee-composition', 'leastMembers'],
-  objectionDays: ['objection-decided', 'objectDays'],
-  answerDays: ['objection-decided', 'answerObjectionDays'],
-  decisionDays: ['objection-decided', 'days'],
-  firstMeetingDays: ['inquiry-time', 'firstMeetingDays'],
-  extensionDays: ['inquiry-time', 'extensionDays'],
-  reportUpDays: ['inquiry-time', 'reportDelayDays'],
+  factFindingDays: 'factFindingDays',
+  fewestMembers: 'leastMembers',
+  objectionDays: 'objectDays',
+  answerDays: 'answerObjectionDays',
+  decisionDays: 'decideObjectionDays',
+  firstMeetingDays: 'firstMeetingDays',
+  extensionDays: 'longestExtensionDays',
+  reportUpDays: 'reportDelayDays',
 } as const
 
 type Name = keyof typeof numbers
 
-/** @throws Error when the rule lacks it */
-export async function numberOf({parts, db, today}: At, which: Name, day = today): Promise<number> {
-  const [rule, name] = numbers[which]
-  const number = await numberInForce(parts, db, {rule: `civil-service/${rule}`, name}, day)
-  if (number === null) throw new Error(`no ${name} in ${rule}`)
-  return number
-}
+export const numberOf = async (at: At, which: Name, day = at.today): Promise<number> =>
+  (await lawOf(at))(numbers[which], day)
 
 /** The last day of an office's time, which no holiday moves. */
 export const dayAfter = async (at: At, day: Day, which: Name): Promise<Day> =>

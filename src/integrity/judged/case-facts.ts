@@ -4,8 +4,9 @@ import {awaitsReview, basisOf, isCorruption, isSerious, leftOn} from '../branch/
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {all, ever, last, type Whose} from '../docket/standing.ts'
 import {inquiryOf, objectionsOf, within} from '../inquiry/members.ts'
+import {decisionOf} from '../penalty/course.ts'
 import {superiorOf} from '../power/power.ts'
-import {after, dayOf, decisionOf} from './facts.ts'
+import {after, dayOf} from './facts.ts'
 
 export type CaseFacts = ReturnType<typeof caseFacts>
 

@@ -6,6 +6,7 @@ import type {Dossier, Step} from '../docket/dossier.ts'
 import {all, ever, stateOf, type Whose} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {within} from '../inquiry/members.ts'
+import {decisionOf, penaltyOf} from '../penalty/course.ts'
 
 export const dayOf = (step: {onDay: Day} | undefined): Day | null => step?.onDay ?? null
 
@@ -20,16 +21,6 @@ const before = <S extends Step>(steps: S[], step: Step | undefined): S[] =>
 export function proceedingsOf({steps, proposed}: Dossier, who: AccusedTable): Whose {
   const isOver = ['accused-died', 'handed-over', 'joined'].includes(stateOf({steps, proposed, who}))
   return isOver ? {steps: [], proposed: [], who} : {steps, proposed, who}
-}
-
-/** The penalty, closure or remission that ended what was last begun against him. */
-export function decisionOf(whose: Whose): Step | undefined {
-  const begun = all(whose, 'grounds-decided', 'finding-received', 'manifest', 'inquiry-ordered', 'anew').at(-1)
-  if (begun?.kind === 'grounds-decided' && begun.details.grounds === 'none') return begun
-  const ends = ['penalty-ordered', 'discharged', 'review-answered'] as const
-  return (begun ? after(whose, begun, ...ends) : all(whose, ...ends)).find(
-    (step) => step.kind !== 'review-answered' || !step.details.stands,
-  )
 }
 
 const routes = {
@@ -79,18 +70,10 @@ export function grievanceFacts(dossier: Dossier) {
   return {causeKnownOn: filed?.details.causeKnownOn ?? null, filedOn: dayOf(filed)}
 }
 
-/** The order that stands in his present proceedings. */
-export function orderOf(whose: Whose): Step<'penalty-ordered'> | undefined {
-  const order = all(whose, 'penalty-ordered').at(-1)
-  return after(whose, order, 'penalty-cancelled').some(({details}) => details.penaltyStepId === order?.id)
-    ? undefined
-    : order
-}
-
 const inBaht = (satang: number | null | undefined) => (typeof satang === 'number' ? satang / 100 : undefined)
 
 export function penaltyFacts({docket}: Dossier, whose: Whose) {
-  const order = orderOf(whose)
+  const order = penaltyOf(whose)
   const left = leftOn(whose)
   // a superior body that changes the penalty resolves it too
   const resolutions = all(whose, 'resolved', 'superior-answered', 'appeal-decided').filter(
