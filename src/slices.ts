@@ -1,6 +1,7 @@
 import {audit} from './audit/index.ts'
 import {committee} from './committee/index.ts'
 import {compliance} from './compliance/index.ts'
+import {damrongtham} from './damrongtham/index.ts'
 import {home} from './home.ts'
 import {integrity} from './integrity/index.ts'
 import {performance} from './performance/index.ts'
@@ -44,4 +45,5 @@ export const slices: Slice[] = [
   committee,
   performance,
   integrity,
+  damrongtham,
 ]

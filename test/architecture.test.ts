@@ -24,7 +24,7 @@ function sourceAt(path: string): Source {
 
 const sources = read('src')
 const migrations = read('migrations')
-const slices = ['personnel', 'compliance', 'audit', 'quality', 'committee', 'performance', 'integrity']
+const slices = ['personnel', 'compliance', 'audit', 'quality', 'committee', 'performance', 'integrity', 'damrongtham']
 
 /** Which slices each may know. */
 const arrows: Record<string, string[]> = {
@@ -33,6 +33,7 @@ const arrows: Record<string, string[]> = {
   audit: ['compliance', 'personnel'],
   quality: ['audit', 'compliance', 'personnel'],
   committee: ['compliance', 'personnel'],
+  damrongtham: ['integrity', 'committee', 'compliance', 'personnel'],
   integrity: ['committee', 'compliance', 'personnel'],
   performance: ['committee', 'compliance', 'personnel'],
 }

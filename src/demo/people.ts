@@ -68,6 +68,9 @@ export const demoPeople: DemoPerson[] = [
     unit: treasury,
     nationalId: '9490510787665',
   },
+  {account: 'centre-head', called: 'หัวหน้ากลุ่มงานศูนย์ดำรงธรรมจังหวัด', role: 'centre-head', unit: province},
+  {account: 'centre-officer', called: 'เจ้าหน้าที่ศูนย์ดำรงธรรมจังหวัด', role: 'centre-officer', unit: province},
+  {account: 'district-contact', called: 'ปลัดอำเภอดอนตาล', role: 'centre-contact', unit: 'ปค.อ.ดอนตาล'},
   {account: 'official', called: 'ข้าราชการ', role: null, unit: null, nationalId: '9490213343801'},
   // the chief auditor selects this person for an assessment
   {account: 'assessor', called: 'นายธีรพล วัฒนโกศล', role: null, unit: null},

@@ -1,6 +1,7 @@
 import {agreementAddresses} from './agreement-addresses.ts'
 import {appraisalAddresses} from './appraisal-addresses.ts'
 import {calibrationAddresses} from './calibration-addresses.ts'
+import {centreAddresses} from './centre-addresses.ts'
 import {integrityAddresses} from './integrity-addresses.ts'
 import {matrixAddresses} from './matrix-addresses.ts'
 import {meetingAddresses} from './meeting-addresses.ts'
@@ -25,6 +26,9 @@ export type Who =
   | 'unit-contact'
   | 'official'
   | 'assessor'
+  | 'centre-head'
+  | 'centre-officer'
+  | 'district-contact'
 
 /**
  * 'public': without signing in. 'everybody': anybody who is signed in, although other people's records are still not
@@ -50,6 +54,9 @@ const seesAuditors: May = ['governor', 'chief-auditor', 'auditor', 'auditor-2']
 const audits: May = ['chief-auditor', 'auditor', 'auditor-2']
 const headsAudit: May = ['chief-auditor']
 const confirms: May = [
+  'centre-head',
+  'centre-officer',
+  'district-contact',
   'governor',
   'head-of-office',
   'deputy-governor',
@@ -202,6 +209,7 @@ const schedule: Record<string, May> = {
 export const addresses: Record<string, May> = {
   ...matrixAddresses,
   ...integrityAddresses,
+  ...centreAddresses,
   ...meetingAddresses,
   ...qualityAddresses,
   ...appraisalAddresses(officials),

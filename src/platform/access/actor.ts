@@ -19,6 +19,9 @@ export const roles = [
   'unit-head',
   'auditee-contact',
   'peer-reviewer',
+  'centre-head',
+  'centre-officer',
+  'centre-contact',
 ] as const
 
 export type Role = (typeof roles)[number]

@@ -18,6 +18,9 @@ export const powerfulRoles = [
   'agency-hr-clerk',
   'unit-head',
   'committee-secretary',
+  'centre-head',
+  'centre-officer',
+  'centre-contact',
 ] as const satisfies Role[]
 
 export type PowerfulRole = (typeof powerfulRoles)[number]

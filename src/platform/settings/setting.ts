@@ -3,6 +3,7 @@ import {z} from 'zod'
 import {choice, optionalThaiDate, optionalWholeNumber, requiredText, wholeNumber, words} from '../http/fields.ts'
 import {readClockTime} from '../thai/clock-time.ts'
 import type {Day} from '../thai/day.ts'
+import {centreSettings} from './centre-settings.ts'
 
 type NumberSetting = {kind: 'number'; default: number; min: number; max: number}
 type TextSetting = {kind: 'text'; default: string; max: number}
@@ -17,6 +18,7 @@ export const knownSettings = {
   'office.name': {kind: 'text', default: 'สำนักงานจังหวัด', max: 120},
   'office.closesAt': {kind: 'time', default: '16:30'},
   'report.open': {kind: 'switch', default: 'off'},
+  ...centreSettings,
   'files.megabytes': {kind: 'number', default: 25, min: 1, max: 60},
   'imports.keptDays': {kind: 'number', default: 30, min: 1, max: 365},
   'imports.movedRows': {kind: 'number', default: 50, min: 0, max: 100_000},

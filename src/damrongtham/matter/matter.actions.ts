@@ -1,0 +1,67 @@
+import {lockProvince} from '../../personnel/index.ts'
+import {newReceiptCode, receiptHash} from '../../platform/door/receipt-code.ts'
+import {attachAll} from '../../platform/files/index.ts'
+import type {Upload} from '../../platform/http/context.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
+import {searchText} from '../../platform/thai/search-key.ts'
+import type {Given} from '../../platform/with-events.ts'
+import type {Work} from '../../platform/work.ts'
+import {matters, nextNumber, notes, petitioners} from './matter.store.ts'
+import {matterSubject, noteSubject} from './matter.ts'
+import {type Identity, sealedIdentity} from './petitioner.ts'
+import type {MatterTable, NoteTable} from './tables.ts'
+
+export type Entry = Omit<Given<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'>
+
+/** Write it whenever one of these changes. */
+export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' | 'spot'>): string =>
+  searchText(title, spot ?? '', what.slice(0, 2000))
+
+/**
+ * Registers a matter under the next number of its fiscal year. Whether the caller may is asked before.
+ * @returns it, and the receipt code, which is not stored
+ */
+export async function beginMatter(
+  work: Work,
+  {keys}: Pick<Parts, 'keys'>,
+  entry: Entry,
+  {
+    identity = null,
+    uploads = [],
+    code = newReceiptCode(),
+  }: {identity?: Identity | null; uploads?: readonly Upload[]; code?: string} = {},
+): Promise<{matter: MatterTable; code: string}> {
+  const {unitId} = entry
+  await lockProvince(work.db, unitId)
+  const fiscalYear = fiscalYearOf(entry.receivedOn)
+  const number = await nextNumber(work.db, unitId, fiscalYear)
+  const id = await matters.add(
+    work,
+    null,
+    {...entry, fiscalYear, number, state: 'new', searchText: searchTextOf(entry)},
+    'received',
+  )
+  await petitioners.insert(work, {
+    matterId: id,
+    receiptHash: receiptHash(keys, code),
+    ...(identity && sealedIdentity(keys, id, identity)),
+  })
+  await attachAll(work, uploads, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
+  return {matter: await matters.locked(work, id, null), code}
+}
+
+type Note = Pick<NoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
+
+/** Adds a line to a locked matter. */
+export async function addNote(
+  work: Work,
+  {keys}: Pick<Parts, 'keys'>,
+  {id, unitId}: MatterTable,
+  note: Note,
+): Promise<string> {
+  const {kind, words, onDay = work.today, uploads = []} = note
+  const subjectId = await notes.add(work, {matterId: id, kind, onDay, words}, 'noted', {unitId})
+  await attachAll(work, uploads, {subject: noteSubject, subjectId, unitId, sealWith: keys})
+  return subjectId
+}

@@ -1,0 +1,34 @@
+import {can} from '../../platform/access/ability.ts'
+import {filesFor, filesForMany} from '../../platform/files/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
+import {panelsOf} from '../../platform/panels.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {timelineFor} from '../../platform/trail/index.ts'
+import {sections} from '../sections.ts'
+import {matterPage} from './matter.page.ts'
+import {notesOf} from './matter.store.ts'
+import {matterAddress, matterSubject, noteSubject} from './matter.ts'
+import {openMatter} from './opened.ts'
+
+export function matterRoutes(router: Routes, parts: Parts): void {
+  router.get(matterAddress(':id'), (ctx) => showMatter(ctx as Ctx, parts))
+}
+
+async function showMatter(ctx: Ctx, parts: Parts): Promise<void> {
+  const matter = await openMatter(ctx, parts)
+  const [{caller, lang}, t, {id}] = [ctx.state, wordsFor(ctx), matter]
+  const allows = (action: string) => can(caller.ability, action, matterSubject, matter)
+  const reading = {parts, caller, matter, may: {keep: allows('keep'), settle: allows('settle')}, lang, t}
+  const notes = await notesOf(parts.db, id)
+  const noteIds = notes.map((note) => note.id)
+  const [added, files, noteFiles, panels, history] = await Promise.all([
+    Promise.all(sections.map((section) => section(reading))),
+    filesFor(parts, matterSubject, id, t),
+    filesForMany(parts, noteSubject, noteIds, t),
+    panelsOf(parts, caller, {subject: matterSubject, id}, lang),
+    timelineFor(parts, caller, matterSubject, id, lang, 5),
+  ])
+  const page = matterPage(reading, {added, notes, files, noteFiles})
+  show(ctx, parts, 'damrongtham/matter/show', {...page, panels, history: history.events, allHistory: history.all})
+}

@@ -1,0 +1,80 @@
+import {canSome} from '../../platform/access/ability.ts'
+import {visible} from '../../platform/access/visible.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {namesFrom, noun} from '../../platform/noun.ts'
+import type {RecordKind} from '../../platform/slice.ts'
+import {withEvents} from '../../platform/with-events.ts'
+import {matterAddress, matterNumber, matterSubject, noteSubject} from './matter.ts'
+
+const told = {subject: matterSubject, event: 'damrongtham.matter'} as const
+
+/**
+ * `know`: that it exists, with its number and days. `read`: all of it, which nobody may once it was handed over to HR.
+ * `keep`: work on it. `settle`: what only the head of the centre does. An agency reads what it was sent, never the matter.
+ */
+export const matters = noun('matter', {
+  ...told,
+  name: namesFrom('matter', matterNumber),
+  // what people wrote stands in the matter alone, where it can be hidden or handed over
+  long: ['title', 'what', 'spot'],
+  untold: ['searchText'],
+  say: {urgent: (is) => is === 1, mayShare: (is) => is === 1},
+  page: {
+    label: 'matter.one',
+    words: 'matter',
+    table: 'matter',
+    href: matterAddress,
+    abilities({allow, provinces}) {
+      const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
+      const readers = of('centre-head', 'centre-officer', 'governor', 'deputy-governor', 'head-of-office')
+      const here = {state: {$ne: 'handed-over'}}
+      allow('know', matterSubject, readers)
+      allow('read', matterSubject, {...readers, ...here})
+      allow('keep', matterSubject, {...of('centre-head', 'centre-officer'), ...here})
+      allow('settle', matterSubject, {...of('centre-head'), ...here})
+    },
+  },
+})
+
+export const petitioners = withEvents('petitioner', {...told, of: 'matterId', own: [], untold: 'all'})
+
+export const notes = withEvents('matterNote', {
+  ...told,
+  of: 'matterId',
+  own: ['recordedAt', 'recordedByName'],
+  long: ['words'],
+})
+
+export const matterRecords: Record<string, RecordKind> = {
+  ...matters.record,
+  [noteSubject]: {
+    label: 'matter.noteRecord',
+    readable: (db, ability) =>
+      canSome(ability, 'read', matterSubject)
+        ? db
+            .selectFrom('matterNote')
+            .innerJoin('matter', 'matter.id', 'matterNote.matterId')
+            .select('matterNote.id')
+            .where(visible(ability, 'read', matterSubject, 'matter'))
+        : null,
+  },
+}
+
+/** Ask it while the province is locked. */
+export async function nextNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
+  const last = await db
+    .selectFrom('matter')
+    .select('number')
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', fiscalYear)
+    .orderBy('number', 'desc')
+    .limit(1)
+    .executeTakeFirst()
+  return (last?.number ?? 0) + 1
+}
+
+export const notesOf = (db: Reader, matterId: string) =>
+  db.selectFrom('matterNote').selectAll().where('matterId', '=', matterId).orderBy('id', 'desc').execute()
+
+export const petitionerOf = (db: Reader, matterId: string) =>
+  db.selectFrom('petitioner').selectAll().where('matterId', '=', matterId).executeTakeFirstOrThrow()

@@ -1,0 +1,34 @@
+// Who brought a matter. His name and contact are stored encrypted.
+import {blindIndex, seal, unseal} from '../../platform/encryption.ts'
+import type {Keys} from '../../platform/secrets.ts'
+import {arabicDigits} from '../../platform/thai/digits.ts'
+import {bareName} from '../../platform/thai/same-name.ts'
+import {searchText} from '../../platform/thai/search-key.ts'
+import type {PetitionerTable} from './tables.ts'
+
+export type Identity = Record<'name' | 'address' | 'phone' | 'email', string | null>
+
+const purposeOf = (matterId: string) => `petitioner ${matterId}`
+
+/** The same for a name with or without its title, and for a number however it is spaced. */
+export function indexesOf(keys: Keys, {name, phone}: Pick<Identity, 'name' | 'phone'>) {
+  const index = (purpose: string, text: string) => (text === '' ? null : blindIndex(keys, purpose, text))
+  return {
+    nameIndex: index('petitioner name', searchText(bareName(name ?? ''))),
+    phoneIndex: index('petitioner phone', arabicDigits(phone ?? '').replace(/\D/g, '')),
+  }
+}
+
+export const sealedIdentity = (keys: Keys, matterId: string, identity: Identity) => ({
+  identitySealed: seal(keys, purposeOf(matterId), JSON.stringify(identity)),
+  ...indexesOf(keys, identity),
+})
+
+/** Null when he gave none, or when the key file is no longer the one it was sealed with. */
+export function identityOf(keys: Keys, {matterId, identitySealed}: PetitionerTable): Identity | null {
+  try {
+    return identitySealed === null ? null : JSON.parse(unseal(keys, purposeOf(matterId), identitySealed))
+  } catch {
+    return null
+  }
+}

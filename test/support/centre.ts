@@ -1,0 +1,64 @@
+import type {ExecutionContext} from 'ava'
+import {beginMatter, type Entry} from '../../src/damrongtham/matter/matter.actions.ts'
+import {matters} from '../../src/damrongtham/matter/matter.store.ts'
+import {matterAddress} from '../../src/damrongtham/matter/matter.ts'
+import type {Identity} from '../../src/damrongtham/matter/petitioner.ts'
+import type {MatterTable} from '../../src/damrongtham/matter/tables.ts'
+import type {Role} from '../../src/platform/access/actor.ts'
+import {inWork, type Work} from '../../src/platform/work.ts'
+import {type Client, serve, testParts} from './app.ts'
+import {consoleCaller} from './console.ts'
+import {person} from './people.ts'
+import {seededUnits} from './units.ts'
+
+export const villager: Identity = {name: 'นางบัวลา ผาสุข', address: '12 หมู่ 3', phone: '081-000-0012', email: null}
+
+const usual = {
+  receivedOn: '2027-01-04',
+  channel: 'มาด้วยตนเอง',
+  nature: 'complaint',
+  topic: 'ถนน น้ำ และไฟฟ้า',
+  urgent: 0,
+  title: 'ถนนเข้าหมู่บ้านขาด',
+  what: 'น้ำเซาะถนนขาด รถรับส่งนักเรียนเข้าไม่ได้',
+  district: 'ดอนตาล',
+  subdistrict: 'ป่าไร่',
+  petitionerKind: 'person',
+  replyWay: 'phone',
+  mayShare: 0,
+} as const
+
+/** A province with its Damrongtham centre, and the contact of one district. */
+export async function centreOffice(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {named} = await seededUnits(parts)
+  const [province, district] = [named('จังหวัดมุกดาหาร').id, named('ที่ทำการปกครองอำเภอดอนตาล').id]
+  const nobody = await serve(t, parts)
+  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(parts, await consoleCaller(parts), act)
+  const as = async (role: Role, unitId = province) => nobody.as((await person(parts, {roles: [role], unitId})).cookie)
+  const [head, officer, chief, governor] = [
+    await as('centre-head'),
+    await as('centre-officer'),
+    await as('head-of-office'),
+    await as('governor'),
+  ]
+  const contact = await as('centre-contact', district)
+
+  /** Registers a matter without its form. */
+  async function matter(entry: Partial<Entry> = {}, identity: Identity | null = villager) {
+    const {matter: row, code} = await bySystem((work) =>
+      beginMatter(work, parts, {unitId: province, ...usual, ...entry}, {identity}),
+    )
+    const address = matterAddress(row.id)
+    return {
+      id: row.id,
+      code,
+      address,
+      page: async (who: Client = officer) => (await who.getJson(address)).json(),
+      /** Changes it without a form. */
+      put: (changes: Partial<MatterTable>) =>
+        bySystem(async (work) => matters.change(work, await matters.locked(work, row.id, null), changes)),
+    }
+  }
+  return {parts, named, province, district, nobody, bySystem, as, head, officer, chief, governor, contact, matter}
+}
