@@ -6,6 +6,7 @@ import {onceOf} from '../support/database.ts'
 import {docketOffice} from '../support/dockets.ts'
 import {samples} from '../support/files.ts'
 import {charge, report} from '../support/inquiries.ts'
+import {subcommitteeOffice} from '../support/subcommittee.ts'
 import {changedPages, type Outsiders, pagesOf, pagesWith, type Rows, rowsIn, unlikeAbsent} from '../support/traces.ts'
 
 const once = onceOf(test)
@@ -186,4 +187,45 @@ once('the governor finds no trace of a docket that concerns him, nor of the pape
   const [rows, after] = [await rowsIn(parts, earlier), await pagesOf({governor}, [], before)]
   t.deepEqual([...changedPages(before, after), ...pagesWith(after, await secretsOf(office, rows))], [])
   t.deepEqual(await unlikeAbsent({governor}, rows, links, 'of dockets'), [])
+})
+
+once('an item and an order lead nobody to their docket, not even a member who must leave the room', async (t) => {
+  const office = await subcommitteeOffice(t)
+  const {parts, colleague, seat, head, accused, members, reported} = office
+  const kin = await seat(await colleague('ญาติ สนิท'))
+  const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'committee', basis: 'แจ้งเอง'}
+  await head.post(`/personnel/officials/${accused.officialId}/entries/family`, entry)
+  const outsiders = {
+    kin,
+    accused,
+    officer: await colleague('อื่น ไกลเรื่อง', ['hr-officer']),
+    others: await colleague('หลาย หน้าที่', ['administrator', 'deputy-governor', 'chief-auditor', 'unit-head']),
+  }
+  const earlier = await rowsIn(parts)
+  const {take, write, page} = await reported({title: marker, what: marker})
+  await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
+  await take('sent-to-committee', {to: 'province', words: marker})
+  const meeting = await office.meeting()
+  const item = await meeting.place()
+  await meeting.invite()
+  await meeting.open()
+  const read = await members[1]?.getJson(`/integrity/items/${item.split('/').at(-1)}`)
+  t.true(read?.text.includes(marker), 'the other members read the file')
+  await meeting.resolve(item)
+  await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
+  await take('penalty-ordered', {penalty: 'ไล่ออก', section: charge.section, words: marker})
+  await runJobs(parts)
+
+  // that there is a meeting with a secret item, and an order, is no secret: their own events and results are left out
+  const rows = await rowsIn(parts, earlier)
+  for (const table of ['event', 'rule_result']) rows.delete(table)
+  const order = `/personnel/orders/${rows.get('personnel_order')?.[0]?.id}`
+  const more = [
+    ...['', '/print', '/invitation', '/room', '/minutes'].map((end) => meeting.address + end),
+    ...[item, order, `${order}/print`, `/resolutions/${rows.get('resolution')?.[0]?.id}`],
+    ...['', '/record', '/entries/penalty'].map((end) => `/personnel/officials/${accused.officialId}${end}`),
+  ]
+  const links = linksIn([await page(), read?.json(), `/integrity/items/${item.split('/').at(-1)}`])
+  t.deepEqual(pagesWith(await pagesOf(outsiders, more), await secretsOf(office, rows)), [])
+  t.deepEqual(await unlikeAbsent(outsiders, rows, links, 'of dockets'), [])
 })
