@@ -93,9 +93,9 @@ test('contracts are for government employees, follow one another and never overl
   t.is((await hr.post(address, {...contract, validTo: '1/10/2566'})).status, 422, 'backward')
 })
 
-/** The kinds without pay and appraisals. */
+/** The kinds without pay, appraisals and penalties. */
 const withoutPay = entryKinds
-  .filter(({narrow, reads}) => !narrow && !['salary', 'appraisals'].includes(reads))
+  .filter(({narrow, reads}) => !narrow && !['salary', 'appraisals', 'penalties'].includes(reads))
   .map(({name}) => name)
 
 const readers: [role: Role | 'himself', kinds: string[]][] = [
@@ -104,7 +104,7 @@ const readers: [role: Role | 'himself', kinds: string[]][] = [
   ['hr-officer', entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)],
   ['agency-hr-clerk', entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)],
   ['governor', entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)],
-  ['deputy-governor', withoutPay],
+  ['deputy-governor', [...withoutPay, 'penalty']],
   ['head-of-office', withoutPay],
   ['unit-head', []],
   ['chief-auditor', []],
@@ -124,8 +124,8 @@ test('each role reads the kinds it needs: family and wages above all', async (t)
     await parts.db
       .insertInto('officialEntry')
       .values({
-        id: `0000000000000000000000000${place}`,
-        entryId: `0000000000000000000000000${place}`,
+        id: String(place).padStart(26, '0'),
+        entryId: String(place).padStart(26, '0'),
         officialId: official.id,
         kind: name,
         validFrom: '2020-01-01',
