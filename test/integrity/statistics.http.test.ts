@@ -31,7 +31,7 @@ const sheetFor = async ({url, cookie}: Client, address: string) =>
     await parseSheet(
       new Uint8Array(await (await fetch(url + address, {headers: {cookie: cookie ?? ''}})).arrayBuffer()),
     )
-  ).rows
+  ).rows.map(({cells}) => cells)
 
 /** The fiscal year 2569, which has ended. */
 async function year(t: ExecutionContext) {
@@ -67,7 +67,7 @@ async function year(t: ExecutionContext) {
   return {...office, came, pair, auditor: await colleague('ตรวจ ภายใน', ['auditor'])}
 }
 
-test('the figures of a year are those counted by hand', async (t) => {
+test('the figures of a year agree with a count made apart', async (t) => {
   const {head} = await year(t)
   t.deepEqual(await tablesFor(head, 'year=2569'), {
     category: ['ทุจริตหรือเรียกรับผลประโยชน์ 3', 'ละเลยหรือปฏิบัติหน้าที่โดยมิชอบ 1', 'รวม 4'],

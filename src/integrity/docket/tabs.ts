@@ -1,5 +1,6 @@
 import {type Ability, canSome} from '../../platform/access/ability.ts'
 import type {Translate} from '../../platform/messages/index.ts'
+import {countsOwn, mayCount, statisticsAddress} from '../statistics/statistics.ts'
 import {maySome} from './access.store.ts'
 import {casesAddress, complaintsAddress, docketSubject} from './docket.ts'
 
@@ -14,8 +15,8 @@ const tabs = [
   {label: 'dockets.clocks', href: '/integrity/clocks', shows: hasLists},
   {
     label: 'dockets.statistics',
-    href: '/integrity/statistics',
-    shows: (ability: Ability) => maySome(ability) || canSome(ability, 'count', docketSubject),
+    href: statisticsAddress,
+    shows: (ability: Ability) => countsOwn(ability) || mayCount(ability),
   },
 ]
 

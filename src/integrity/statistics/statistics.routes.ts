@@ -10,7 +10,7 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {endOfTime} from '../../platform/thai/day.ts'
 import {fiscalYearEnd, fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {inWork} from '../../platform/work.ts'
-import {docketsFor, maySome} from '../docket/access.store.ts'
+import {docketsFor} from '../docket/access.store.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
@@ -29,7 +29,7 @@ import {
   titleOf,
 } from './statistics.page.ts'
 import {commonDockets, readYear} from './statistics.store.ts'
-import {figuresOf, mayCount, statisticsAddress} from './statistics.ts'
+import {countsOwn, figuresOf, mayCount, statisticsAddress} from './statistics.ts'
 
 export function statisticsRoutes(router: Routes, parts: Parts): void {
   router.get(statisticsAddress, (ctx) => showStatistics(ctx as Ctx, parts))
@@ -43,7 +43,7 @@ const [yearsOffered, yearsKept] = [5, 100]
 /** What cannot be read, or is not open to him, is replaced by the usual choice. @throws Refusal not-found */
 function askedIn(ctx: Ctx, {clock}: Parts) {
   const [{ability}, query, now] = [ctx.state.caller, queryOf(ctx), fiscalYearOf(clock.today())]
-  const editions = [...(maySome(ability) ? ['own' as const] : []), ...(mayCount(ability) ? ['public' as const] : [])]
+  const editions = [...(countsOwn(ability) ? ['own' as const] : []), ...(mayCount(ability) ? ['public' as const] : [])]
   const edition = editions.find((each) => each === query.edition) ?? editions[0]
   if (!edition) throw notFound()
   const typed = Number(query.year)

@@ -13,6 +13,9 @@ export const statisticsAddress = '/integrity/statistics'
 /** Whether he gets the figures that are fit for people who may not read the dockets. */
 export const mayCount = (ability: Ability): boolean => canSome(ability, 'count', docketSubject)
 
+/** Whether he gets the figures of the dockets that he may read: by his office, not by a duty in some of them. */
+export const countsOwn = (ability: Ability): boolean => canSome(ability, 'read', docketSubject)
+
 export const outcomes = [
   'pending',
   'closed-no-accusation',
