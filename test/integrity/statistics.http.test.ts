@@ -121,6 +121,7 @@ test('internal audit gets ended years as they stood on their last day, without s
   for (const {put, accusedIds} of later) await put('discharged', {outcome: 'no-guilt'}, '2026-10-05', accusedIds[0])
   t.deepEqual(await tablesFor(auditor, 'report=ita'), ita)
   t.is((await tablesFor(auditor, '')).times?.[0], 'รับเรื่องถึงกลั่นกรอง 0')
+  for (const end of ['', '?year=2570', '/print', '/export.xlsx']) t.is((await auditor.get(at + end)).status, 200, end)
   t.like((await auditor.getJson(`${at}?year=2570`)).json(), {figures: null, print: null})
   t.deepEqual(
     [(await auditor.get(`${at}/print?year=2570`)).status, (await auditor.get(`${at}/ministry.xlsx`)).status],

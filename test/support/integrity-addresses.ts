@@ -6,7 +6,7 @@ const byDocket: May = 'everybody'
 const hasLists: May = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor']
 
 const keepDesks = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const satisfies May
-const counts: May = [...keepDesks, 'chief-auditor', 'auditor']
+const counts: May = [...keepDesks, 'chief-auditor', 'auditor', 'auditor-2']
 
 const form = (path: string, may: May = byDocket) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 

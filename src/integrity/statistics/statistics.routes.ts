@@ -71,10 +71,8 @@ async function readFigures(ctx: Ctx, {db, clock}: Parts, asked: Asked): Promise<
 async function showStatistics(ctx: Ctx, parts: Parts): Promise<void> {
   const [{asked, ...choices}, t] = [askedIn(ctx, parts), wordsFor(ctx)]
   const page = statisticsPage(await readFigures(ctx, parts, asked), choices, ctx.state.lang, t)
-  show(ctx, parts, 'integrity/statistics/show', {
-    ...page,
-    ...docketTabs(ctx.state.caller.ability, statisticsAddress, t),
-  })
+  const {tabs, tabsLabel} = docketTabs(ctx.state.caller.ability, statisticsAddress, t)
+  show(ctx, parts, 'integrity/statistics/show', {...page, tabsLabel, tabs: tabs.length > 1 ? tabs : []})
 }
 
 /** @throws Refusal not-found: there are none yet */
