@@ -47,6 +47,7 @@ const kinds = [
   '/committees/:id/oversight/report',
   '/committees/:id/statistics/print',
   '/decisions/:id/print',
+  '/integrity/statistics/print',
   '/meetings/:id/attendance',
   '/meetings/:id/invitation',
   '/meetings/:id/minutes/items/:item/extract',
