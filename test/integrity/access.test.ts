@@ -31,7 +31,7 @@ const docket = fc.record({
   bars: fc.array(bar, {maxLength: 2}),
 })
 const mandate = fc.record({
-  kind: some('delegated', 'acting'),
+  kind: some('delegated', 'acting-for'),
   office: some('governor', 'governor', 'head-of-office'),
   matters: some(null, ['discipline'], ['annual-audit-plan']),
 })
@@ -52,7 +52,8 @@ function mayPlainly(who: Value<typeof reader>, it: Value<typeof docket>, action:
   }
   if (it.isHere && it.desk !== null && who.roles.includes(it.desk)) return true
   const standsIn = who.mandates.some(
-    ({kind, office, matters}) => office === 'governor' && (matters ? matters[0] === 'discipline' : kind === 'acting'),
+    ({kind, office, matters}) =>
+      office === 'governor' && (matters ? matters[0] === 'discipline' : kind === 'acting-for'),
   )
   const commands = who.roles.includes('governor') || standsIn
   if (action === 'read' && commands && it.isHere && it.state !== 'received') return true

@@ -66,7 +66,7 @@ async function outsidersOf(t: ExecutionContext, office: Office) {
   return {all, named, admin, unserved}
 }
 
-/** A letter with its sealed writer, a report from the public page, and a case up to its report with a paper waiting. */
+/** A letter with its sealed writer, a report from the public page, a grievance, and a case up to its report with a paper waiting. */
 async function secretDockets(
   t: ExecutionContext,
   office: Office,
@@ -78,7 +78,9 @@ async function secretDockets(
   const letter = {...written, ...writer, channel: 'letter', receivedOn: '1/12/2569', accused: head.name}
   const entered = await officer.upload('/integrity/complaints/new', letter, [file('files'), file('sealedFiles')])
   const sent = await nobody.postJson('/report', {...written, signed: 'no', against: 'หัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล'})
-  t.deepEqual([entered.status, sent.status], [303, 200])
+  const grievance = {aggrieved: accused.name, cause: 'below', superior: head.name, causeKnownOn: '20/12/2569'}
+  const filed = await officer.postJson('/integrity/grievances/new', {...written, ...grievance, receivedOn: '15/1/2570'})
+  t.deepEqual([entered.status, sent.status, filed.status], [303, 200, 201])
 
   const docket = await office.docket(written, [accused, head, admin, unserved])
   const {take, put, write, send, page, accusedIds} = docket

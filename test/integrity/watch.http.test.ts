@@ -27,7 +27,7 @@ async function changing(t: ExecutionContext) {
     const {id, version} = await grant.executeTakeFirstOrThrow()
     await bySystem((work) => revokeGrant(work, id, {version, reason: 'ย้าย'}))
   }
-  async function standIn({accountId}: Colleague, kind: 'acting' | 'delegated', of = 'governor') {
+  async function standIn({accountId}: Colleague, kind: 'acting-for' | 'delegated', of = 'governor') {
     const order = {
       orderNumber: '1/2570',
       orderedOn: '2027-01-01',
@@ -59,7 +59,7 @@ test('who comes to act for the governor does not get the dockets that name him',
   const acting = await colleague('แทน รักษาการ')
   const both = [await docket({witnesses: acting.name}), await docket()]
   for (const {put} of both) await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
-  await standIn(acting, 'acting')
+  await standIn(acting, 'acting-for')
   t.deepEqual(await Promise.all(both.map(({address}) => statusOf(acting, address))), [404, 200])
 })
 
