@@ -43,13 +43,12 @@ async function secretsOf({parts}: Office, rows: Rows): Promise<string[]> {
   ]
 }
 
-/** Roles add up, so one reader may hold several. */
+/** Roles add up, so one reader may hold several. One more holds all that are not named. */
 const together: Role[][] = [
   ['hr-officer'],
   ['deputy-governor'],
   ['front-office'],
   ['chief-auditor', 'auditor', 'peer-reviewer', 'external-assessor'],
-  ['unit-head', 'auditee-contact', 'agency-hr-clerk', 'committee-secretary', 'committee-member'],
 ]
 
 /** Everybody who may know nothing: those concerned, each in the office that would let him in, and all other roles. */
@@ -60,9 +59,9 @@ async function outsidersOf(t: ExecutionContext, office: Office) {
   t.is((await kin.post(`/personnel/officials/${head.officialId}/entries/family`, entry)).status, 303)
   const [admin, unserved] = [await colleague('แอด ระบบ', ['administrator']), await colleague('ยัง ไม่รู้ตัว')]
   const all: Outsiders = {head, kin, named, admin, unserved, nobody, stranger: await colleague('คน ทั่วไป')}
-  for (const held of together) all[String(held)] = await colleague(`ผู้ ${held[0]}`, held)
-  const tried = [...together.flat(), 'hr-head', 'head-of-office', 'administrator', 'governor']
-  t.deepEqual(tried.sort(), roles.toSorted())
+  const tried: Role[] = [...together.flat(), 'hr-head', 'head-of-office', 'administrator', 'governor']
+  for (const held of [...together, roles.filter((role) => !tried.includes(role))])
+    all[String(held)] = await colleague(`ผู้ ${held[0]}`, held)
   return {all, named, admin, unserved}
 }
 
