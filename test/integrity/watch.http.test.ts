@@ -105,6 +105,15 @@ test('a relative entered later in either file closes the docket at once', async 
   t.deepEqual([await statusOf(head, address), await statusOf(clerk, address)], [404, 200])
 })
 
+test('the kin of whom a letter is against is barred before anybody is entered as accused', async (t) => {
+  const {docket, head, accused, colleague} = await changing(t)
+  const clerk = await colleague('ทะเบียน ประวัติ', ['hr-head'])
+  const entry = {kinship: 'spouse', relative: accused.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
+  await clerk.post(`/personnel/officials/${head.officialId}/entries/family`, entry)
+  const {address} = await docket({against: 'คุณจำเลย สมมุติ ที่คลัง'}, [])
+  t.deepEqual([await statusOf(head, address), await statusOf(clerk, address)], [404, 200])
+})
+
 test('an accused keeper gains nothing by having his account untied and renamed', async (t) => {
   const {docket, head, admin, colleague} = await changing(t)
   await colleague('รอง ดูแลคน', ['hr-head'])

@@ -31,10 +31,10 @@ const posts: Record<Desk, RegExp> = {
 export const namesPost = (against: string | null, desk: Desk): boolean => posts[desk].test(searchText(against ?? ''))
 
 /** The same few people are sought in thousands of dockets. */
-const sought = new WeakMap<Somebody, string>()
+const sought = new WeakMap<object, string>()
 
 /** Whether his name stands in a text that went through `searchText`. A single word names nobody. */
-export function standsIn(written: string, person: Somebody): boolean {
+export function standsIn(written: string, person: {name: string}): boolean {
   if (!sought.has(person)) {
     const bare = bareName(person.name)
     sought.set(person, bare.includes(' ') ? searchText(bare) : '')
@@ -58,6 +58,16 @@ function naming({docket, steps}: Dossier): (person: Somebody & Partial<Watcher>)
   return (person) => (person.holds ?? []).some((desk) => posts[desk].test(against)) || standsIn(written, person)
 }
 
+/** Whom the complaint is against by its own words, which is known before anybody is entered as accused. */
+function meantBy({docket}: Dossier, people: readonly (Somebody & Partial<Watcher>)[], relatives: readonly Relative[]) {
+  if (docket.against === null) return []
+  const against = searchText(docket.against)
+  return [
+    ...people.filter((one) => one.holds?.some((desk) => posts[desk].test(against)) || standsIn(against, one)),
+    ...relatives.filter((one) => standsIn(against, one)).map(({name}) => ({officialId: null, name})),
+  ]
+}
+
 export const officialsIn = (people: readonly {officialId: string | null}[]): string[] => [
   ...new Set(people.flatMap(({officialId}) => officialId ?? [])),
 ]
@@ -70,12 +80,14 @@ export function concerns(
 ): (Why | null)[] {
   const seats = people.map(({officialId, accountId, name}, at) => ({officialId, accountId, name, id: String(at)}))
   const conflicts = conflictsOf(seats, dossier.accused, relatives)
+  const ofMeant = conflictsOf(seats, meantBy(dossier, people, relatives), relatives)
   const isNamed = naming(dossier)
   return people.map((person, at) => {
     const own = dossier.bars.filter((bar) => isSame(bar, person))
     const ground = conflicts.find(({memberId}) => memberId === String(at))?.ground
     if (ground === 'party') return 'accused'
-    const found = [ground && ('kin' as const), isNamed(person) && ('named' as const)]
+    const isKin = ground || ofMeant.some((each) => each.memberId === String(at) && each.ground !== 'party')
+    const found = [isKin && ('kin' as const), isNamed(person) && ('named' as const)]
     const fresh = found.find((why) => why && !own.some((bar) => bar.why === why))
     return own.find(({liftedReason}) => liftedReason === null)?.why ?? (fresh || null)
   })
