@@ -6,4 +6,5 @@ export const damrongtham: Slice = {
   name: 'damrongtham',
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
   records: {...matterRecords},
+  demo: async (parts) => (await import('./demo.ts')).demo(parts),
 }

@@ -1,0 +1,69 @@
+// The matters of the example province: those of the last fiscal year and of this one, each on its own day.
+import {unitNamed} from '../personnel/index.ts'
+import {clockOn} from '../platform/clock.ts'
+import {actorNamed} from '../platform/identity/index.ts'
+import type {Parts} from '../platform/slice.ts'
+import {addDays, type Day, daysBetween, weekdayOf} from '../platform/thai/day.ts'
+import {fiscalYearOf, fiscalYearStart} from '../platform/thai/fiscal-year.ts'
+import {type Caller, inWork} from '../platform/work.ts'
+import {firstNames, lastNames, stories} from './demo-stories.ts'
+import {type Lists, listsOn} from './lists.ts'
+import {beginMatter} from './matter/matter.actions.ts'
+
+const count = 150
+
+const turn = <T>(list: readonly T[], at: number) => list[at % list.length] as T
+
+const weekday = (day: Day): Day => addDays(day, [-2, 0, 0, 0, 0, 0, -1][weekdayOf(day)] ?? 0)
+
+/** The nearer today, the closer they follow each other, so that the desk has work. */
+function dayOf(at: number, today: Day): Day {
+  const span = daysBetween(fiscalYearStart(fiscalYearOf(today) - 1), today) - 3
+  return weekday(addDays(today, -Math.round(span * (1 - at / (count - 1)) ** 2)))
+}
+
+function matterAt(at: number, today: Day, {places, channels}: Lists) {
+  const story = turn(stories, at)
+  const {district, subdistricts} = turn(places, turn([0, 2, 1, 0, 4, 3, 0, 5, 2, 6, 0], at))
+  const petitionerKind = story.topic === 'ยาเสพติด' ? 'unnamed' : story.topic === 'ผู้มีอิทธิพล' ? 'secret' : 'person'
+  const spot = `หมู่ ${1 + (at % 9)}`
+  const subdistrict = turn(subdistricts, turn([0, 0, 1, 0, 2, 1, 0, at], at))
+  const entry = {
+    receivedOn: dayOf(at, today),
+    channel: turn(channels, turn([0, 2, 0, 1, 2, 0, 4, 6, 7, 2], at)),
+    nature: story.nature,
+    topic: story.topic,
+    urgent: Number(story.nature === 'relief'),
+    title: story.title,
+    what: story.what,
+    district,
+    subdistrict,
+    spot,
+    petitionerKind,
+    replyWay: petitionerKind === 'unnamed' ? 'none' : turn(['phone', 'phone', 'letter', 'in-person'] as const, at),
+    mayShare: Number(petitionerKind === 'person' && at % 3 > 0),
+  } as const
+  const identity = {
+    name: `${turn(firstNames, at)} ${turn(lastNames, at)}`,
+    address: `${10 + at} ${spot} ตำบล${subdistrict} อำเภอ${district}`,
+    phone: `080-000-${String(at).padStart(4, '0')}`,
+    email: null,
+  }
+  return {story, entry, identity: petitionerKind === 'unnamed' ? null : identity}
+}
+
+async function callerNamed(parts: Parts, account: string): Promise<Caller> {
+  const actor = await actorNamed(parts, account)
+  return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+}
+
+export async function demo(parts: Parts): Promise<void> {
+  const today = parts.clock.today()
+  const unitId = (await unitNamed(parts.db, 'จ.มห'))?.id ?? ''
+  const [officer, lists] = [await callerNamed(parts, 'centre-officer'), await listsOn(parts.db, today)]
+  const planned = Array.from({length: count}, (_, at) => matterAt(at, today, lists))
+  for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
+    await inWork({...parts, clock: clockOn(day)}, officer, async (work) => {
+      for (const {entry, identity} of some) await beginMatter(work, parts, {unitId, ...entry}, {identity})
+    })
+}
