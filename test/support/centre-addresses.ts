@@ -7,6 +7,15 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/matters/:id': reads,
 
   // desk
+  'GET /damrongtham': reads,
+  'GET /damrongtham/matters': reads,
+  'POST /damrongtham/matters': keeps,
+  'GET /damrongtham/matters/new': keeps,
+  'POST /damrongtham/matters/new': keeps,
+  'POST /damrongtham/matters/alike': keeps,
+  'POST /damrongtham/matters/:id/receipt': keeps,
+  'GET /damrongtham/matters/:id/correction': keeps,
+  'POST /damrongtham/matters/:id/correction': keeps,
 
   // sorting and telling
 

@@ -62,10 +62,8 @@ function show(box, sought) {
   )
   box.list.hidden = box.shown.length === 0
   box.input.setAttribute('aria-expanded', String(!box.list.hidden))
-  mark(
-    box,
-    box.shown.findIndex(({selected}) => selected),
-  )
+  // the only one that fits is taken with Enter or Tab
+  mark(box, sought !== '' && options.length === 1 ? 0 : box.shown.findIndex(({selected}) => selected))
 }
 
 function choose(box, option) {
@@ -90,6 +88,7 @@ function leave(box) {
 function keyed(event, box) {
   const {key} = event
   if (key === 'Escape') return close(box)
+  if (key === 'Tab' && box.at >= 0 && box.input.value !== '') return choose(box, box.shown[box.at])
   if (key === 'Enter' && box.at >= 0) {
     event.preventDefault()
     return choose(box, box.shown[box.at])

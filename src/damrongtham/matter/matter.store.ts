@@ -24,6 +24,7 @@ export const matters = noun('matter', {
     words: 'matter',
     table: 'matter',
     href: matterAddress,
+    routine: ['damrongtham.matter.found-by-person'],
     abilities({allow, provinces}) {
       const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
       const readers = of('centre-head', 'centre-officer', 'governor', 'deputy-governor', 'head-of-office')

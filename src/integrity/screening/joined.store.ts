@@ -2,10 +2,10 @@ import {sql} from 'kysely'
 import type {Ability} from '../../platform/access/ability.ts'
 import {amongFew} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import {comparedLength, likeThese} from '../../platform/thai/likeness.ts'
 import {may} from '../docket/access.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketTable} from '../docket/tables.ts'
-import {comparedLength, likeThese} from './likeness.ts'
 
 /** Those to which he may join this one. Only a later one joins an earlier, so there are no circles. */
 export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedOn}: DocketTable) =>

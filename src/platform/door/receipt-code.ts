@@ -13,6 +13,9 @@ export const drawSigns = (count: number): string =>
 /** Twenty signs: 98 bits. */
 export const newReceiptCode = (): string => Array.from({length: 5}, () => drawSigns(4)).join('-')
 
+/** Whether a code that was made elsewhere is as long as one made here, and of the same signs. */
+export const isReceiptCode = (code: string): boolean => new RegExp(`^[${signs}]{4}(-[${signs}]{4}){4}$`).test(code)
+
 /** The same however the code was typed: in small letters, in Thai digits, with or without its dashes. */
 export const receiptHash = (keys: Pick<Keys, 'index'>, typed: string): string =>
   blindIndex(

@@ -49,12 +49,14 @@ function asset(name: string, body: Buffer): Asset {
   return {path, type, hash, body, encodings: alreadyCompressed.has(extension) ? null : encode(body)}
 }
 
+const standsAlone = (name: string) => name === 'theme.js' || name.endsWith('.worker.js')
+
 /**
  * The scripts of all pages as one module, each in a block of its own so that names cannot clash. `theme.js` alone runs
- * before the first paint, and `sought.js` is shared.
+ * before the first paint, a worker runs apart from the page, and `sought.js` is shared.
  */
 function script(names: readonly string[]): string {
-  const scripts = names.filter((name) => name.endsWith('.js') && name !== 'theme.js' && name !== 'sought.js')
+  const scripts = names.filter((name) => name.endsWith('.js') && !standsAlone(name) && name !== 'sought.js')
   const read = (name: string) => readFileSync(new URL(name, ownDir), 'utf8')
   return read('sought.js') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
 }
@@ -69,7 +71,7 @@ function collect(): Collection {
     asset('htmx.js', Buffer.from(readFileSync(htmx, 'utf8').replace(/\n\/\/# sourceMappingURL.*/, ''))),
   )
   const names = readdirSync(ownDir)
-  for (const name of names.filter((name) => name === 'theme.js' || /\.(svg|png)$/.test(name))) {
+  for (const name of names.filter((name) => standsAlone(name) || /\.(svg|png)$/.test(name))) {
     byName.set(name, asset(name, readFileSync(new URL(name, ownDir))))
   }
   const js = script(names)
@@ -93,6 +95,7 @@ async function send(ctx: Context, found: Asset): Promise<void> {
   const encoding = found.encodings && (['br', 'gzip'] as const).find((one) => ctx.acceptsEncodings(one))
   ctx.set('Cache-Control', 'public, max-age=31536000, immutable')
   ctx.set('X-Content-Type-Options', 'nosniff')
+  if (found.path.includes('.worker.')) ctx.set('Service-Worker-Allowed', '/')
   ctx.set('ETag', `"${found.hash}${encoding ? `-${encoding}` : ''}"`)
   if (found.encodings) ctx.vary('Accept-Encoding')
   ctx.status = 200

@@ -42,6 +42,7 @@ export const own = [
   'appraisal',
   'calibration',
   'performance',
+  'centre',
   'sheet',
   'paper',
 ]

@@ -1,4 +1,4 @@
-// How alike two complaints are. Thai has no spaces between words, so runs of letters are compared.
+// How alike two texts are. Thai has no spaces between words, so runs of letters are compared.
 
 /** No more of a text is looked at. */
 export const comparedLength = 400

@@ -1,0 +1,54 @@
+// The desk: what waits in the centre, by state.
+import {canSome} from '../../platform/access/ability.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
+import {notFound} from '../../platform/refusal.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {formatNumber} from '../../platform/thai/digits.ts'
+import {entryAddress} from '../entry/entry.ts'
+import {followAt} from '../entry/receipt.page.ts'
+import {itemOf} from '../list/list.page.ts'
+import {listAddress, nowhere} from '../list/list.ts'
+import {deskAddress, matterSubject, openStates} from '../matter/matter.ts'
+import {waiting} from './desk.store.ts'
+import {centreTabs} from './tabs.ts'
+
+export function deskRoutes(router: Routes, parts: Parts): void {
+  router.get(deskAddress, (ctx) => showDesk(ctx as Ctx, parts))
+}
+
+async function showDesk(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
+  if (!canSome(ability, 'know', matterSubject)) throw notFound()
+  const {counts, first} = await waiting(parts.db, ability)
+  const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)
+  const sum = (name: 'count' | 'unplaced') => counts.reduce((all, each) => all + Number(each[name]), 0)
+  const keeps = canSome(ability, 'keep', matterSubject)
+  show(ctx, parts, 'damrongtham/desk/index', {
+    title: t('desk.title'),
+    crumbs: [{label: t('desk.title'), href: null}],
+    lead: t('desk.lead', {count: sum('count')}),
+    add: keeps ? entryAddress : null,
+    outbox: keeps ? {entry: entryAddress, follow: followAt(ctx, parts)} : null,
+    tabs: centreTabs(ability, deskAddress, t),
+    tiles: openStates.map((state) => ({
+      state,
+      label: t(`matter.state.${state}`),
+      value: formatNumber(countOf(state)),
+      note: null,
+      href: listAddress({state}),
+      tone: countOf(state) === 0 ? 'neutral' : state === 'sent' ? 'info' : 'attention',
+    })),
+    unplaced:
+      sum('unplaced') > 0 ? {count: sum('unplaced'), href: listAddress({state: 'open', district: nowhere})} : null,
+    groups: first
+      .filter(({rows}) => rows.length > 0)
+      .map(({state, rows}) => ({
+        state,
+        heading: t(`matter.state.${state}`),
+        items: rows.map((row) => itemOf(row, t)),
+        all: countOf(state) > rows.length ? {count: countOf(state), href: listAddress({state})} : null,
+      })),
+    empty: {why: t('desk.nothingWaits'), todo: null, action: null},
+  })
+}

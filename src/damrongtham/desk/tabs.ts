@@ -1,0 +1,23 @@
+import {type Ability, canSome} from '../../platform/access/ability.ts'
+import type {Translate} from '../../platform/messages/index.ts'
+import {deskAddress, matterSubject} from '../matter/matter.ts'
+
+/** The pages of the centre, each with what its reader must be allowed to do with matters. */
+const pages = {
+  desk: 'know',
+  matters: 'know',
+  links: 'read',
+  permissions: 'read',
+  mobile: 'read',
+  reports: 'read',
+  outside: 'keep',
+}
+
+/** For the partial `tabs`. `current` is the address of the page. */
+export const centreTabs = (ability: Ability, current: string, t: Translate) =>
+  Object.entries(pages)
+    .filter(([, action]) => canSome(ability, action, matterSubject))
+    .map(([name]) => {
+      const href = name === 'desk' ? deskAddress : `${deskAddress}/${name}`
+      return {label: t(`desk.tab.${name}`), href, current: href === current}
+    })

@@ -1,0 +1,9 @@
+// What other nouns do when the desk has registered a matter, in the same unit of work.
+import type {State} from '../../platform/http/context.ts'
+import type {Work} from '../../platform/work.ts'
+import type {MatterTable} from '../matter/tables.ts'
+
+/** `sent` is the form; its hidden field `mobile` holds what `?mobile=` said. */
+type Entered = (work: Work, matter: MatterTable, sent: State['body']) => Promise<unknown>
+
+export const whenEntered: Entered[] = []

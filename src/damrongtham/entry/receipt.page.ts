@@ -1,0 +1,32 @@
+// The slip that a petitioner takes home. Its code is not stored, so no address shows it again.
+import {showDocument} from '../../platform/documents/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {wordsFor} from '../../platform/http/page.ts'
+import {readSetting} from '../../platform/settings/index.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import {matterAddress, matterNumber} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {entryAddress} from './entry.ts'
+
+export const followAt = (ctx: Ctx, {config}: Parts): string =>
+  `${config.publicUrl ?? `${ctx.protocol}://${ctx.host}`}/tell`
+
+/** It names neither him nor his matter: a slip is easily lost. */
+export async function showReceipt(ctx: Ctx, parts: Parts, matter: MatterTable, code: string | null): Promise<void> {
+  const {mobile} = ctx.state.body
+  const page = {
+    title: 'ใบรับเรื่องของศูนย์ดำรงธรรมจังหวัด',
+    crumbs: [],
+    id: matter.id,
+    back: matterAddress(matter.id),
+    another: typeof mobile === 'string' && mobile ? `${entryAddress}?${new URLSearchParams({mobile})}` : entryAddress,
+    office: await readSetting(parts.db, 'office.name', parts.clock.today()),
+    number: matterNumber(matter),
+    received: formatDay(matter.receivedOn, 'th', 'long'),
+    code,
+    follow: followAt(ctx, parts),
+  }
+  const note = {text: wordsFor(ctx)(code ? 'desk.receipt.once' : 'desk.receipt.again'), href: null}
+  await showDocument(ctx, parts, 'damrongtham/entry/receipt', page, [note])
+}

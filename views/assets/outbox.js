@@ -1,0 +1,177 @@
+// A matter that is typed is first kept on this device, then sent, and forgotten when the server has answered with its
+// number. It keeps one key through all attempts, so the server registers it once. The form itself is in `entry.js`.
+const box = document.querySelector('#outbox')
+const entry = box?.dataset.entry
+const [again, longest] = [20_000, 300_000]
+
+/** By key, what this page knows beside the store: `sent` with its receipt, or `signed-out`. */
+const news = new Map()
+const onItsWay = new Map()
+
+const asked = (request) =>
+  new Promise((resolve, reject) => {
+    request.addEventListener('success', () => resolve(request.result))
+    request.addEventListener('error', () => reject(request.error))
+  })
+
+async function inStore(act, mode = 'readwrite') {
+  const opening = indexedDB.open('outbox')
+  opening.addEventListener('upgradeneeded', () => opening.result.createObjectStore('matters', {keyPath: 'key'}))
+  const db = await asked(opening)
+  const work = db.transaction('matters', mode, {durability: 'strict'})
+  const request = act(work.objectStore('matters'))
+  db.close()
+  return new Promise((resolve, reject) => {
+    work.addEventListener('complete', () => resolve(request.result))
+    work.addEventListener('abort', () => reject(work.error))
+  })
+}
+
+const stored = () => inStore((store) => store.getAll(), 'readonly').catch(() => [])
+
+/** `{receipt}`, `{errors}` by field, `{signedOut}`, or nothing while it is not known whether it arrived. */
+async function post({key, code, takenAt, fields}) {
+  const body = new FormData()
+  for (const [name, value] of fields) body.append(name, value)
+  body.set('submission', key)
+  body.set('code', code)
+  body.set('waited', Math.max(0, Math.round((Date.now() - takenAt) / 1000)))
+  const headers = {accept: 'application/json'}
+  const answer = await fetch(entry, {method: 'POST', body, headers, signal: AbortSignal.timeout(longest)})
+  // a server in front of ours found the files too large
+  if (answer.status === 413 && !answer.headers.get('content-type')?.includes('json'))
+    return {errors: {files: box.dataset.tooLarge}}
+  const said = await answer.json()
+  if (answer.ok && said.number) return {receipt: said}
+  if ([401, 403, 404].includes(answer.status)) return {signedOut: true}
+  const {fields: wrong, message} = said.error
+  return [413, 422].includes(answer.status) ? {errors: Object.keys(wrong).length > 0 ? wrong : {'': message}} : {}
+}
+
+async function deliver(matter) {
+  const {key, code, title, takenAt} = matter
+  const answer = await post(matter).catch(() => ({}))
+  news.delete(key)
+  if (answer.receipt) news.set(key, {key, code, title, takenAt, state: 'sent', receipt: answer.receipt})
+  if (answer.signedOut) news.set(key, {key, state: 'signed-out'})
+  const after = (store) => (answer.receipt ? store.delete(key) : store.put({...matter, errors: answer.errors}))
+  if (answer.receipt || answer.errors) await inStore(after).catch(() => null)
+  onItsWay.delete(key)
+  return answer
+}
+
+function send(matter) {
+  if (!onItsWay.has(matter.key)) onItsWay.set(matter.key, deliver(matter))
+  return onItsWay.get(matter.key)
+}
+
+/** In the order in which they were taken, so that their numbers are too. */
+async function sendAll() {
+  for (const matter of (await stored()).sort((a, b) => a.takenAt - b.takenAt)) {
+    if (matter.errors || news.get(matter.key)?.receipt) continue
+    const {receipt, errors} = await send(matter)
+    await draw()
+    if (!receipt && !errors) return
+  }
+}
+
+function showReceipt({back, code}, fields = [], target = '_self') {
+  const form = Object.assign(document.createElement('form'), {method: 'post', action: `${back}/receipt`, target})
+  for (const [name, value] of [['code', code], ...fields.filter(([name]) => name === 'mobile')])
+    form.append(Object.assign(document.createElement('input'), {type: 'hidden', name, value}))
+  document.body.append(form)
+  form.submit()
+  form.remove()
+}
+
+function lineOf(matter) {
+  const {key, title, code, takenAt, errors, receipt} = matter
+  const state = errors ? 'refused' : (news.get(key)?.state ?? 'waiting')
+  const line = box.querySelector('template').content.firstElementChild.cloneNode(true)
+  const part = (name) => line.querySelector(`[data-${name}]`)
+  part('title').textContent = title
+  part('code').textContent = code
+  part('why').textContent = Object.values(errors ?? {}).join(' · ')
+  const when = {dateStyle: 'medium', timeStyle: 'short', timeZone: 'Asia/Bangkok'}
+  line.querySelector('time').textContent = new Date(takenAt).toLocaleString('th-TH', when)
+  if (receipt) Object.assign(part('number'), {href: receipt.back, textContent: receipt.number})
+  part('receipt').addEventListener('click', () => showReceipt(receipt, [], '_blank'))
+  part('mend').addEventListener('click', () => mend(matter))
+  part('discard').addEventListener('click', async ({target}) => {
+    if (confirm(target.dataset.discard)) await inStore((store) => store.delete(key)).then(draw)
+  })
+  for (const each of line.querySelectorAll(`[data-when]:not([data-when="${state}"])`)) each.remove()
+  line.dataset.state = state
+  return line
+}
+
+let drawn = ''
+
+async function draw() {
+  const waiting = (await stored()).filter(({key}) => !news.get(key)?.receipt)
+  const all = [...waiting, ...[...news.values()].filter(({receipt}) => receipt)].sort((a, b) => b.takenAt - a.takenAt)
+  // the same again would take the focus away, and be read aloud
+  const look = JSON.stringify(all.map(({key, title, errors}) => [key, title, errors, news.get(key)?.state]))
+  if (look !== drawn) box.querySelector('ul').replaceChildren(...all.map(lineOf))
+  drawn = look
+  box.hidden = all.length === 0
+}
+
+function mend(matter) {
+  const form = document.querySelector('#entry')
+  if (form) form.dispatchEvent(new CustomEvent('refused', {detail: matter}))
+  else location.assign(`${entry}#${matter.key}`)
+}
+
+/** The form hands over a matter, and hears in `done` how it went: `kept`, `lost`, or the server's answer. */
+async function take({detail: {matter, done}}) {
+  const isKept = await inStore((store) => store.put(matter)).then(Boolean, () => false)
+  const sending = send(matter)
+  const late = new Promise((resolve) => isKept && setTimeout(resolve, 6000, {}))
+  const {receipt, errors} = await Promise.race([sending, late])
+  done(receipt || errors ? {errors} : {isLost: !isKept})
+  if (receipt) return showReceipt(receipt, matter.fields)
+  await draw()
+  if (!errors && isKept) {
+    box.focus()
+    navigator.storage?.persist()
+  }
+  sending.then(draw)
+}
+
+/** Keeps the empty form and the files that it needs, the form last: what is kept is always whole. */
+async function prepare() {
+  await navigator.serviceWorker.register(box.dataset.worker, {scope: '/damrongtham'})
+  const named = [...document.head.querySelectorAll('link[href], script[src]')].map(({href, src}) => href ?? src)
+  const needed = [...named, box.dataset.font].map((address) => new URL(address, location).href)
+  const [cache, page] = [await caches.open('entry'), await fetch(entry)]
+  const text = await page.clone().text()
+  // a page that came from the cache names the files of an earlier release
+  if (!page.ok || page.redirected || !named.every((address) => text.includes(new URL(address).pathname))) return
+  const there = (await cache.keys()).map(({url}) => url)
+  await cache.addAll(needed.filter((address) => !there.includes(address)))
+  await cache.put(entry, page)
+  for (const address of there) if (!needed.includes(address) && address !== page.url) await cache.delete(address)
+  await navigator.serviceWorker.ready
+  document.querySelector('#offline-ready')?.removeAttribute('hidden')
+}
+
+async function begin() {
+  box.addEventListener('taken', take)
+  addEventListener('online', sendAll)
+  document.addEventListener('visibilitychange', () => document.hidden || sendAll())
+  setInterval(sendAll, again)
+  // browsers allow it only over https
+  if (navigator.serviceWorker) prepare().catch(() => null)
+  await draw()
+  const wanted = (await stored()).find(({key, errors}) => errors && location.hash === `#${key}`)
+  if (wanted && document.querySelector('#entry')) mend(wanted)
+  await sendAll()
+}
+
+if (box) begin()
+
+// The kept form bears the officer's name. Matters that wait stay.
+document.addEventListener('submit', ({target}) => {
+  if (target.matches('[action="/sign-out"]')) globalThis.caches?.delete('entry')
+})
