@@ -1,12 +1,18 @@
 import type {DefinePages} from '../platform/slice.ts'
 import {deskRoutes} from './desk/desk.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
+import {hidingRoutes} from './hiding/hiding.routes.ts'
+import {joiningRoutes} from './joining/joining.routes.ts'
 import {listRoutes} from './list/list.routes.ts'
 import {matterRoutes} from './matter/matter.routes.ts'
+import {petitionerRoutes} from './petitioner/petitioner.routes.ts'
 
 export const routes: DefinePages = (router, parts) => {
   deskRoutes(router, parts)
   listRoutes(router, parts)
   entryRoutes(router, parts)
+  petitionerRoutes(router, parts)
+  joiningRoutes(router, parts)
+  hidingRoutes(router, parts)
   matterRoutes(router, parts)
 }

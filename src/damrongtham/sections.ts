@@ -1,8 +1,11 @@
 // What stands on the page of a matter beside its text and notes, in this order.
+import {petitionerSection, relatedSection} from './desk/desk.sections.ts'
 import type {Section} from './matter/section.ts'
 
 export const sections: Section[] = [
   // desk
+  petitionerSection,
+  relatedSection,
   // sorting and telling
   // service link
   // consumers

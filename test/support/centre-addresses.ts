@@ -16,6 +16,18 @@ export const centreAddresses: Record<string, May> = {
   'POST /damrongtham/matters/:id/receipt': keeps,
   'GET /damrongtham/matters/:id/correction': keeps,
   'POST /damrongtham/matters/:id/correction': keeps,
+  'GET /damrongtham/matters/:id/reveal': keeps,
+  'POST /damrongtham/matters/:id/reveal': keeps,
+  'GET /damrongtham/matters/:id/code': keeps,
+  'POST /damrongtham/matters/:id/code': keeps,
+  'GET /damrongtham/matters/:id/contact': keeps,
+  'POST /damrongtham/matters/:id/contact': keeps,
+  'GET /damrongtham/matters/:id/joining': keeps,
+  'POST /damrongtham/matters/:id/joining': keeps,
+  'GET /damrongtham/matters/:id/parting': keeps,
+  'POST /damrongtham/matters/:id/parting': keeps,
+  'GET /damrongtham/matters/:id/hiding': ['centre-head'],
+  'POST /damrongtham/matters/:id/hiding': ['centre-head'],
 
   // sorting and telling
 

@@ -13,11 +13,12 @@ import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {inWork} from '../../platform/work.ts'
+import {below, showMatterForm} from '../desk/matter-form.ts'
 import {foundByPerson, similarTo} from '../list/alike.ts'
 import {briefly} from '../list/list.page.ts'
 import {listsOn} from '../lists.ts'
 import {matters} from '../matter/matter.store.ts'
-import {deskAddress, matterAddress, matterCrumbs, matterSubject} from '../matter/matter.ts'
+import {deskAddress, matterSubject} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {correctMatter, enterMatter} from './entry.actions.ts'
 import {openedBy} from './entry.store.ts'
@@ -39,14 +40,14 @@ export function entryRoutes(router: Routes, parts: Parts): void {
   })
   router.post(alikeAddress, (ctx) => sendAlike(ctx as Ctx, parts))
   // prints the slip for whoever has the code at hand
-  actionRoute(router, `${matterAddress(':id')}/receipt`, async (ctx) => {
+  actionRoute(router, below(':id', 'receipt'), async (ctx) => {
     const [matter, code] = [await openMatter(ctx, parts, 'keep'), String(ctx.state.body.code)]
     if ((await openedBy(parts.db, receiptHash(parts.keys, code))) !== matter.id) throw notFound()
     await showReceipt(ctx, parts, matter, code)
     return null
   })
   formRoute(router, {
-    path: `${matterAddress(':id')}/correction`,
+    path: below(':id', 'correction'),
     show: (ctx, given) => showCorrection(ctx, parts, given),
     submit: (ctx) =>
       changeMatter(ctx, parts, 'desk.said.corrected', (work, id) => correctMatter(work, parts, id, ctx.state.body)),
@@ -122,7 +123,7 @@ async function sendAlike(ctx: Ctx, parts: Parts): Promise<void> {
 async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const [matter, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
   const fields = matterFields(choicesOf(await listsOn(parts.db, parts.clock.today()), matter), t)
-  const {id, version, what, title, spot, topic, channel, nature, importance, aboutId} = matter
+  const {version, what, title, spot, topic, channel, nature, importance, aboutId} = matter
   const values = {
     ...{what, title, channel, nature, spot: spot ?? '', topic: topic ?? '', importance: importance ?? ''},
     place: placeKey(matter),
@@ -130,15 +131,6 @@ async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<voi
     receivedOn: formatDay(matter.receivedOn, 'th', 'numeric'),
     about: aboutId ? ((await matters.names(parts.db, [aboutId], 'th')).get(aboutId) ?? '') : '',
   }
-  const at = {
-    title: t('desk.correction.title'),
-    above: matterCrumbs(matter, t),
-    lead: t('desk.correction.lead'),
-    verb: t('form.save'),
-    action: `${matterAddress(id)}/correction`,
-    back: matterAddress(id),
-    version,
-  }
   const all = {...fields, receivedOn: {...fields.receivedOn, optional: false, help: 'form.dateHelp'}}
-  show(ctx, parts, 'form', formPage(at, Object.values(all), given, t, values), given.status)
+  showMatterForm(ctx, parts, matter, given, {name: 'correction', fields: Object.values(all), values, version})
 }

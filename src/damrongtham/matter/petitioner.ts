@@ -1,7 +1,7 @@
 // Who brought a matter. His name and contact are stored encrypted.
 import {blindIndex, seal, unseal} from '../../platform/encryption.ts'
 import type {Keys} from '../../platform/secrets.ts'
-import {arabicDigits} from '../../platform/thai/digits.ts'
+import {dialled} from '../../platform/thai/phone.ts'
 import {bareName} from '../../platform/thai/same-name.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import type {PetitionerTable} from './tables.ts'
@@ -15,7 +15,7 @@ export function indexesOf(keys: Keys, {name, phone}: Pick<Identity, 'name' | 'ph
   const index = (purpose: string, text: string) => (text === '' ? null : blindIndex(keys, purpose, text))
   return {
     nameIndex: index('petitioner name', searchText(bareName(name ?? ''))),
-    phoneIndex: index('petitioner phone', arabicDigits(phone ?? '').replace(/\D/g, '')),
+    phoneIndex: index('petitioner phone', dialled(phone ?? '').replace(/\D/g, '')),
   }
 }
 

@@ -10,7 +10,7 @@ export function readPhone(text: string): string {
   return withoutZero.test(typed) ? `0${typed}` : typed
 }
 
-function dialled(text: string): string {
+export function dialled(text: string): string {
   const typed = readPhone(text)
   return readPhone(typed.replace(/^\+66/, '').replace(/\D/g, '')) || typed
 }

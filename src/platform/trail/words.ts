@@ -101,12 +101,14 @@ const instantForm = /^\d{4}-\d\d-\d\dT/
 
 /** Units under another name. */
 const unitFields = new Set(['agencyId', 'parentId', 'reportsToId', 'mergedIntoId'])
+const matterFields = new Set(['joinedToId', 'aboutId'])
 
 /** Gives the name of a record by subject and id, for fields that hold an id: `unitId` names a Unit. */
 export type RecordNames = (subject: string, id: string) => string | null
 
 export const subjectOfField = (field: string): string | null => {
   if (unitFields.has(field)) return 'Unit'
+  if (matterFields.has(field)) return 'Matter'
   return field.endsWith('Id') ? field.charAt(0).toUpperCase() + field.slice(1, -2) : null
 }
 

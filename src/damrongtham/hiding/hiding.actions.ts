@@ -1,0 +1,83 @@
+import {z} from 'zod'
+import type {Reader} from '../../platform/db/database.ts'
+import {filesOfRecords, removeFile} from '../../platform/files/index.ts'
+import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
+import type {State} from '../../platform/http/context.ts'
+import {choices, optionalText, requiredText} from '../../platform/http/fields.ts'
+import {readForm} from '../../platform/http/read-form.ts'
+import type {Problem} from '../../platform/refusal.ts'
+import {differs} from '../../platform/with-events.ts'
+import type {Work} from '../../platform/work.ts'
+import {joinedTo} from '../joining/joining.store.ts'
+import {searchTextOf} from '../matter/matter.actions.ts'
+import {matters, notes, notesOf} from '../matter/matter.store.ts'
+import {matterSubject, noteSubject} from '../matter/matter.ts'
+import type {MatterTable, NoteTable} from '../matter/tables.ts'
+import {fewestSigns, hiderOf, patternOf, signsOf} from './hiding.ts'
+
+export const longestPhrases = 2000
+
+const linesOf = (text: string | null | undefined) => (text ?? '').split('\n').filter(Boolean)
+
+/** The files of a matter and of its notes. */
+export async function filesIn(db: Reader, id: string) {
+  const noteIds = (await notesOf(db, id)).map((note) => note.id)
+  return [...(await filesOfRecords(db, matterSubject, [id])), ...(await filesOfRecords(db, noteSubject, noteIds))]
+}
+
+function phraseProblems(phrases: readonly string[], texts: readonly string[]): Problem[] {
+  const short = phrases.filter((phrase) => signsOf(phrase).length < fewestSigns)
+  const absent = phrases.filter((phrase) => !texts.some((text) => patternOf(phrase).test(text)))
+  const [key, wrong] = short.length > 0 ? ['tooShort', short] : ['notThere', absent]
+  return wrong.length > 0
+    ? [problemAt('phrases', `desk.problem.${key}`, {words: wrong.join(', '), min: fewestSigns})]
+    : []
+}
+
+/**
+ * Replaces phrases for good in a matter, the letters joined to it and their notes, and removes files. The trail says who
+ * did it and why, never what stood there. @throws Refusal forbidden; invalid
+ */
+export async function hideInMatter(work: Work, id: string, body: State['body']): Promise<void> {
+  const main = await matters.held(work, id, 'settle', null)
+  const all = [{matter: main, own: await notesOf(work.db, id)}]
+  for (const joined of await joinedTo(work.db, work.ability, id))
+    if (joined.state === 'joined')
+      all.push({matter: await matters.held(work, joined.id, 'settle', null), own: await notesOf(work.db, joined.id)})
+  const texts = all.flatMap(({matter, own}) => [
+    matter.title,
+    matter.what,
+    matter.spot ?? '',
+    ...own.map(({words}) => words),
+  ])
+  const input = z.object({
+    phrases: optionalText(longestPhrases),
+    fileIds: choices((await filesIn(work.db, id)).map((file) => file.id)),
+    reason: requiredText(500),
+  })
+  const between = ({phrases, fileIds}: Partial<z.output<typeof input>>) =>
+    phrases === null && fileIds?.length === 0
+      ? [problemAt('phrases', 'desk.problem.nothingToHide')]
+      : phraseProblems(linesOf(phrases), texts)
+  const given = readForm(alsoBetween(input, between), body)
+  const hide = hiderOf(linesOf(given.phrases))
+  const reason = hide(given.reason)
+  for (const {matter, own} of all) await hideIn(work, matter, own, hide, reason)
+  for (const fileId of new Set(given.fileIds)) await removeFile(work, fileId, reason)
+}
+
+async function hideIn(
+  work: Work,
+  matter: MatterTable,
+  own: NoteTable[],
+  hide: (text: string) => string,
+  reason: string,
+) {
+  // the mark may be longer than what it stands for
+  const line = (text: string) => hide(text).slice(0, 255).trim()
+  const changes = {title: line(matter.title), what: hide(matter.what), spot: matter.spot && line(matter.spot)}
+  const touched = own.filter(({words}) => hide(words) !== words)
+  for (const note of touched) await notes.update(work, note, {words: hide(note.words)})
+  if (touched.length > 0 || differs(matter, changes))
+    await matters.change(work, matter, {...changes, searchText: searchTextOf(changes)}, 'hidden', {reason})
+}

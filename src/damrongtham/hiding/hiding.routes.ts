@@ -1,0 +1,32 @@
+import {fileName} from '../../platform/files/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import type {FieldDefinition} from '../../platform/http/form.ts'
+import {formRoute, type Given} from '../../platform/http/form-route.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {filesIn, hideInMatter, longestPhrases} from './hiding.actions.ts'
+
+export function hidingRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: below(':id', 'hiding'),
+    show: (ctx, given) => showHiding(ctx, parts, given),
+    submit: (ctx) => changeMatter(ctx, parts, 'desk.said.hidden', (work, id) => hideInMatter(work, id, ctx.state.body)),
+  })
+}
+
+const phrases: FieldDefinition = {
+  name: 'phrases',
+  kind: 'textarea',
+  label: 'desk.field.phrases',
+  help: 'desk.help.phrases',
+  max: longestPhrases,
+}
+
+async function showHiding(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const matter = await openMatter(ctx, parts, 'settle')
+  const options = (await filesIn(parts.db, matter.id)).map((file) => ({value: file.id, label: fileName(parts, file)}))
+  const files = {name: 'fileIds', kind: 'checkboxes', label: 'desk.field.fileIds', optional: true, options} as const
+  const fields = options.length > 0 ? [{...phrases, optional: true}, files] : [phrases]
+  showMatterForm(ctx, parts, matter, given, {name: 'hiding', fields: [...fields, reasonField], grave: true})
+}

@@ -1,0 +1,26 @@
+// Takes a third person's data out of a text.
+import {arabicDigits, thaiDigits} from '../../platform/thai/digits.ts'
+
+export const hiddenMark = '[ปกปิด]'
+
+/** Fewer signs would take parts of other words with them. */
+export const fewestSigns = 3
+
+export const signsOf = (phrase: string): string[] => [...arabicDigits(phrase).replace(/[\s-]/g, '')]
+
+/** Finds it however it is spaced, with or without dashes, in either kind of digits. */
+export function patternOf(phrase: string): RegExp {
+  const signs = signsOf(phrase).map((sign) =>
+    /\d/.test(sign) ? `[${sign}${thaiDigits(sign)}]` : `\\u{${sign.codePointAt(0)?.toString(16)}}`,
+  )
+  return new RegExp(signs.join('[\\s-]*'), 'giu')
+}
+
+/** The longest first, so that a name within a longer phrase leaves nothing of that phrase behind. */
+export function hiderOf(phrases: readonly string[]): (text: string) => string {
+  const sources = phrases
+    .toSorted((a, b) => signsOf(b).length - signsOf(a).length)
+    .map((each) => patternOf(each).source)
+  const any = new RegExp(sources.join('|'), 'giu')
+  return (text) => (phrases.length === 0 ? text : text.replace(any, hiddenMark))
+}

@@ -1,0 +1,67 @@
+import {z} from 'zod'
+import {can} from '../../platform/access/ability.ts'
+import {newReceiptCode, receiptHash} from '../../platform/door/receipt-code.ts'
+import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
+import type {State} from '../../platform/http/context.ts'
+import {choices, requiredText} from '../../platform/http/fields.ts'
+import {readForm} from '../../platform/http/read-form.ts'
+import {conflict} from '../../platform/refusal.ts'
+import type {Keys} from '../../platform/secrets.ts'
+import type {Work} from '../../platform/work.ts'
+import {petitionerFrom, petitionerInput, petitionerProblems} from '../entry/entry.ts'
+import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
+import {matterSubject} from '../matter/matter.ts'
+import {type Identity, identityOf, sealedIdentity} from '../matter/petitioner.ts'
+
+type Body = State['body']
+
+export const identityParts = ['name', 'phone', 'address', 'email'] as const
+
+const reasonInput = z.object({reason: requiredText(500)})
+
+/** @throws Refusal forbidden; invalid; conflict: nothing is known of him */
+export async function revealPetitioner(work: Work, keys: Keys, id: string, body: Body): Promise<Identity> {
+  const matter = await matters.held(work, id, 'keep', null)
+  const {reason} = readForm(reasonInput, body)
+  const identity = identityOf(keys, await petitionerOf(work.db, id))
+  if (!identity) throw conflict('desk.problem.nobody')
+  matters.tell(work, matter, 'revealed', {reason})
+  return identity
+}
+
+/** The old code ends. Who left nothing by which to know him cannot show that the matter is his. */
+export async function replaceCode(work: Work, keys: Keys, id: string, body: Body): Promise<string> {
+  const matter = await matters.held(work, id, 'keep', null)
+  const {reason} = readForm(reasonInput, body)
+  const [row, code] = [await petitionerOf(work.db, id), newReceiptCode()]
+  if (row.identitySealed === null) throw conflict('desk.problem.nobody')
+  await petitioners.change(work, row, {receiptHash: receiptHash(keys, code)}, 'code-replaced', {
+    unitId: matter.unitId,
+    reason,
+  })
+  return code
+}
+
+const contactInput = petitionerInput.extend({...reasonInput.shape, erase: choices(identityParts)})
+
+/** What is not typed stays, so nobody has to see it in order to correct it. Only the head ends a secrecy. */
+export async function correctPetitioner(work: Work, keys: Keys, id: string, body: Body): Promise<void> {
+  const matter = await matters.held(work, id, 'keep', Number(body.version))
+  const row = await petitionerOf(work.db, id)
+  const was = identityOf(keys, row)
+  const merged = (read: Partial<z.output<typeof contactInput>>) =>
+    Object.fromEntries(
+      identityParts.map((part) => [part, read[part] ?? (read.erase?.includes(part) ? null : (was?.[part] ?? null))]),
+    ) as Identity
+  const staysSecret = matter.petitionerKind === 'secret' && !can(work.ability, 'settle', matterSubject, matter)
+  const input = alsoBetween(contactInput, (read) => [
+    ...(staysSecret && read.petitionerKind !== 'secret' ? [problemAt('petitionerKind', 'desk.problem.headOnly')] : []),
+    ...petitionerProblems({...read, ...merged(read)}),
+  ])
+  const given = readForm(input, body)
+  const {identity, columns} = petitionerFrom({...given, ...merged(given)})
+  const none = {identitySealed: null, nameIndex: null, phoneIndex: null}
+  // what a lost key has sealed stays until something is typed in its place
+  if (identity || was) await petitioners.update(work, row, identity ? sealedIdentity(keys, id, identity) : none)
+  await matters.change(work, matter, columns, 'petitioner-corrected', {reason: given.reason})
+}
