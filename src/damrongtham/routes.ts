@@ -5,7 +5,9 @@ import {hidingRoutes} from './hiding/hiding.routes.ts'
 import {joiningRoutes} from './joining/joining.routes.ts'
 import {listRoutes} from './list/list.routes.ts'
 import {matterRoutes} from './matter/matter.routes.ts'
+import {outsideRoutes} from './outside/outside.routes.ts'
 import {petitionerRoutes} from './petitioner/petitioner.routes.ts'
+import {reportRoutes} from './report/report.routes.ts'
 
 export const routes: DefinePages = (router, parts) => {
   deskRoutes(router, parts)
@@ -14,5 +16,7 @@ export const routes: DefinePages = (router, parts) => {
   petitionerRoutes(router, parts)
   joiningRoutes(router, parts)
   hidingRoutes(router, parts)
+  reportRoutes(router, parts)
+  outsideRoutes(router, parts)
   matterRoutes(router, parts)
 }

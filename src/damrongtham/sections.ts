@@ -1,6 +1,7 @@
 // What stands on the page of a matter beside its text and notes, in this order.
 import {petitionerSection, relatedSection} from './desk/desk.sections.ts'
 import type {Section} from './matter/section.ts'
+import {outsideSection} from './outside/outside.page.ts'
 
 export const sections: Section[] = [
   // desk
@@ -11,4 +12,5 @@ export const sections: Section[] = [
   // consumers
   // in the field
   // other systems
+  outsideSection,
 ]

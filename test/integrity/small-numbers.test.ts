@@ -1,8 +1,9 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {categories, channels} from '../../src/integrity/docket/docket.ts'
-import {partsShown, withoutSmall} from '../../src/integrity/statistics/small-numbers.ts'
-import {type Counted, type Figure, figuresOf} from '../../src/integrity/statistics/statistics.ts'
+import {withoutSmall} from '../../src/integrity/statistics/small-numbers.ts'
+import {type Counted, figuresOf} from '../../src/integrity/statistics/statistics.ts'
+import {type Figure, partsShown} from '../../src/platform/small-numbers.ts'
 
 test('a small number takes the next one with it, and zeros hide among them', (t) => {
   t.deepEqual(partsShown([9, 0, 2, 6], 5), [9, null, null, null])

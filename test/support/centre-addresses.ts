@@ -38,4 +38,19 @@ export const centreAddresses: Record<string, May> = {
   // in the field
 
   // reports
+  'GET /damrongtham/reports': reads,
+  'GET /damrongtham/reports/print': reads,
+  'GET /damrongtham/reports/memo': reads,
+  'GET /damrongtham/reports/letter': reads,
+  'GET /damrongtham/reports/export.xlsx': reads,
+  'GET /damrongtham/reports/agencies': [...reads, 'chief-auditor', 'auditor'],
+  'GET /damrongtham/outside/export.xlsx': keeps,
+  'GET /damrongtham/outside': keeps,
+  'POST /damrongtham/outside': keeps,
+  'GET /damrongtham/outside/columns': keeps,
+  'POST /damrongtham/outside/columns': keeps,
+  'GET /damrongtham/outside/import': keeps,
+  'POST /damrongtham/outside/import': keeps,
+  'GET /damrongtham/matters/:id/outside': keeps,
+  'POST /damrongtham/matters/:id/outside': keeps,
 }

@@ -5,6 +5,7 @@ import type {Ctx} from '../../platform/http/context.ts'
 import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
+import {panelsOf} from '../../platform/panels.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
@@ -59,6 +60,10 @@ export async function yearAsked(ctx: Ctx, parts: Parts) {
   return {unit, year, basis: await basisOfYear(parts.db, unit.id, year)}
 }
 
+/** What other slices know of the risks of all agencies, or of one. */
+export const riskPanels = (ctx: Ctx, parts: Parts, subject: 'RiskAssessment' | 'AuditedAgency', id: string) =>
+  panelsOf(parts, ctx.state.caller, {subject, id}, ctx.state.lang)
+
 /** A place in the ranking: the risk, the id, and how many items come before it. */
 function readRank(after: unknown) {
   const [, risk, id, before] = /^(\d{1,4})\.([0-9A-HJKMNP-TV-Z]{26})\.(\d{1,7})$/.exec(String(after ?? '')) ?? []
@@ -86,7 +91,7 @@ async function showRisk(ctx: Ctx, parts: Parts): Promise<void> {
     },
     readerOf(ctx, parts),
   )
-  show(ctx, parts, 'audit/risk/index', model)
+  show(ctx, parts, 'audit/risk/index', {...model, panels: await riskPanels(ctx, parts, 'RiskAssessment', unit.id)})
 }
 
 async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
@@ -158,7 +163,10 @@ async function showOpinion(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   const things = await auditablesOfYear(parts.db, row.unitId, row.fiscalYear)
   const [grounds] = await groundsOf(parts.db, {...row, scale: basis.scale, things}, [row])
   if (!grounds) throw notFound()
-  show(ctx, parts, 'form', opinionForm({row, basis, own, grounds}, given, wordsFor(ctx)), given.status)
+  const officeId = (await agenciesById(parts.db, caller.ability)).get(row.agencyId)?.officeId ?? row.agencyId
+  const panels = await riskPanels(ctx, parts, 'AuditedAgency', officeId)
+  const page = opinionForm({row, basis, own, grounds}, given, wordsFor(ctx))
+  show(ctx, parts, 'audit/risk/opinion', {...page, panels}, given.status)
 }
 
 async function submitOpinion(ctx: Ctx, parts: Parts): Promise<Done> {

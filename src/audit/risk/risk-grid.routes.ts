@@ -14,7 +14,7 @@ import {readerOf} from '../reader.ts'
 import type {AuditableTable} from '../tables.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {yearForm} from '../universe/auditable.ts'
-import {yearAsked} from './risk-assessment.routes.ts'
+import {riskPanels, yearAsked} from './risk-assessment.routes.ts'
 import {opinionsOfYear} from './risk-assessment.store.ts'
 import {gridAddress} from './risk-assessment.ts'
 import {scoreGrid} from './risk-grid.actions.ts'
@@ -66,7 +66,8 @@ async function showGrid(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     agencies,
     scorer: can(ability, 'draft', 'Auditable', {unitId: unit.id}) ? actor.accountId : null,
   }
-  show(ctx, parts, 'audit/risk/grid', gridPage(read, given, readerOf(ctx, parts)), given.status)
+  const panels = await riskPanels(ctx, parts, 'RiskAssessment', unit.id)
+  show(ctx, parts, 'audit/risk/grid', {...gridPage(read, given, readerOf(ctx, parts)), panels}, given.status)
 }
 
 async function submitGrid(ctx: Ctx, parts: Parts): Promise<Done> {

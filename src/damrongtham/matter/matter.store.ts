@@ -11,6 +11,7 @@ const told = {subject: matterSubject, event: 'damrongtham.matter'} as const
 /**
  * `know`: that it exists, with its number and days. `read`: all of it, which nobody may once it was handed over to HR.
  * `keep`: work on it. `settle`: what only the head of the centre does. An agency reads what it was sent, never the matter.
+ * `count`: numbers by agency and topic.
  */
 export const matters = noun('matter', {
   ...told,
@@ -29,7 +30,8 @@ export const matters = noun('matter', {
       const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
       const readers = of('centre-head', 'centre-officer', 'governor', 'deputy-governor', 'head-of-office')
       const here = {state: {$ne: 'handed-over'}}
-      allow('know', matterSubject, readers)
+      allow(['know', 'count'], matterSubject, readers)
+      allow('count', matterSubject, of('chief-auditor', 'auditor'))
       allow('read', matterSubject, {...readers, ...here})
       allow('keep', matterSubject, {...of('centre-head', 'centre-officer'), ...here})
       allow('settle', matterSubject, {...of('centre-head'), ...here})

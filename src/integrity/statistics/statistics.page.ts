@@ -1,9 +1,10 @@
 // The same tables for the page, the paper and the workbook.
 import type {Lang, Translate} from '../../platform/messages/index.ts'
 import type {WrittenCell} from '../../platform/sheets/written-cell.ts'
+import type {Figure} from '../../platform/small-numbers.ts'
 import {formatMonth} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
-import {type Figure, type Figures, type Month, type Shares, statisticsAddress} from './statistics.ts'
+import {type Figures, type Month, type Shares, statisticsAddress} from './statistics.ts'
 
 export const reports = ['committee', 'ita'] as const
 

@@ -1,5 +1,6 @@
 // The complaints of a fiscal year, counted from their steps.
 import {type Ability, canSome} from '../../platform/access/ability.ts'
+import type {Figure} from '../../platform/small-numbers.ts'
 import {addMonths, type Day, daysBetween} from '../../platform/thai/day.ts'
 import {fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
 import {type Penalty, penalties, type StepName} from '../docket/details.ts'
@@ -77,8 +78,6 @@ function timeOf(days: number[]) {
   return {count: days.length, median: days.length > 0 ? middle : null, longest: sorted.at(-1) ?? null}
 }
 
-/** Null: it is not shown. */
-export type Figure = number | null
 export type Shares<K extends string = string> = {total: Figure; rows: {name: K; count: Figure}[]}
 export type Month = {total: Figure; finished: Figure; pending: Figure}
 

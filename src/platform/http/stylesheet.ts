@@ -16,6 +16,7 @@ export const own = [
   'menus',
   'list-tools',
   'lists',
+  'number-table',
   'record',
   'tiles',
   'notices',

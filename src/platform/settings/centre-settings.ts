@@ -40,6 +40,8 @@ export const centreSettings = {
     default: ['ทั่วไป', 'สำคัญ', 'บัตรสนเท่ห์', 'ผลกระทบวงกว้าง', 'นโยบายสำคัญ'] as string[],
     max: 60,
   },
+  'centre.outsideSystems': {kind: 'list', default: ['1567', 'e-CMIS'] as string[], max: 60},
+  'centre.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
   'centre.places': {
     kind: 'list',
     default: [

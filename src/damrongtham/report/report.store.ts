@@ -1,0 +1,72 @@
+// Each count is one statement, however many matters there are.
+import {sql} from 'kysely'
+import type {Ability} from '../../platform/access/ability.ts'
+import {amongFew, visible} from '../../platform/access/visible.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {matterSubject} from '../matter/matter.ts'
+import type {Group, Period, PlaceGroup} from './report.ts'
+
+/** The matters that had come by the end of a period, as they stood then. */
+const standingAt = (db: Reader, ability: Ability, action: string, {until}: Period) =>
+  db
+    .selectFrom('matter')
+    .innerJoin('matterStanding as standing', 'standing.matterId', 'matter.id')
+    .where(amongFew(visible(ability, action, matterSubject, 'matter')))
+    .where('matter.receivedOn', '<=', until)
+    .where('standing.fromDay', '<=', until)
+    .where('standing.toDay', '>=', until)
+
+const counted = <Row extends {count: unknown}>(rows: Row[]) => rows.map((row) => ({...row, count: Number(row.count)}))
+const count = sql<number>`count(*)`.as('count')
+
+/** Those that came in the period, and the earlier ones that were not ended before it. */
+export async function countMatters(db: Reader, ability: Ability, period: Period): Promise<Group[]> {
+  const {from, until} = period
+  const progress = sql<Group['progress']>`case when matter.state = 'handed-over' then 'handed-over'
+    when standing.closed_on > ${until} then 'working' else standing.progress end`
+  const rows = await standingAt(db, ability, 'know', period)
+    .where((where) =>
+      where.or([
+        where('matter.receivedOn', '>=', from),
+        where.and([
+          where.or([where('standing.progress', 'in', ['working', 'reported']), where('standing.closedOn', '>=', from)]),
+          where('matter.state', '!=', 'handed-over'),
+        ]),
+      ]),
+    )
+    .select(['standing.topic', 'standing.nature', progress.as('stood'), count])
+    .select(sql<number>`case when matter.received_on >= ${from} then 1 else 0 end`.as('isNew'))
+    .groupBy(['standing.topic', 'standing.nature', 'stood', 'isNew'])
+    .execute()
+  return counted(rows).map(({stood, isNew, ...row}) => ({...row, progress: stood, isNew: Number(isNew)}))
+}
+
+/** What the table counts as received. */
+const received = (db: Reader, ability: Ability, action: string, period: Period) =>
+  standingAt(db, ability, action, period)
+    .where('matter.receivedOn', '>=', period.from)
+    .where('matter.state', '!=', 'handed-over')
+    .where('standing.progress', '!=', 'joined')
+
+export const countPlaces = async (db: Reader, ability: Ability, period: Period): Promise<PlaceGroup[]> =>
+  counted(
+    await received(db, ability, 'know', period)
+      .select(['district', 'subdistrict', count])
+      .groupBy(['district', 'subdistrict'])
+      .execute(),
+  )
+
+/** The matters that came in a period and went to an agency, as they stand today. */
+export async function countByAgency(db: Reader, ability: Ability, {from, until}: Pick<Period, 'from' | 'until'>) {
+  const rows = await db
+    .selectFrom('matter')
+    .where(amongFew(visible(ability, 'count', matterSubject, 'matter')))
+    .where('receivedOn', '>=', from)
+    .where('receivedOn', '<=', until)
+    .where('state', 'not in', ['handed-over', 'joined'])
+    .where('agencyId', 'is not', null)
+    .select(['agencyId', 'topic', 'state', 'outcome', count])
+    .groupBy(['agencyId', 'topic', 'state', 'outcome'])
+    .execute()
+  return counted(rows)
+}
