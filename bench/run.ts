@@ -8,6 +8,7 @@ const measures = [
   'my-work',
   'officials-list',
   'dockets',
+  'matters',
   'change',
   'workbook',
   'rules',

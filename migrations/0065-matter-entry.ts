@@ -4,4 +4,5 @@ import {type AnyDatabase, createIndex, createTable, id} from './columns.ts'
 export async function up(db: AnyDatabase) {
   await createTable(db, 'matter_entry', {id: id({primary: true}), matter_id: id({references: 'matter.id'})})
   await createIndex(db, 'matter', 'matter_by_about', ['about_id'])
+  await createIndex(db, 'matter', 'matter_by_year', ['fiscal_year', 'id'])
 }

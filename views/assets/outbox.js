@@ -45,7 +45,7 @@ async function post({key, code, takenAt, fields}) {
   if (answer.ok && said.number) return {receipt: said}
   if ([401, 403, 404].includes(answer.status)) return {signedOut: true}
   const {fields: wrong, message} = said.error
-  return [413, 422].includes(answer.status) ? {errors: Object.keys(wrong).length > 0 ? wrong : {'': message}} : {}
+  return [409, 413, 422].includes(answer.status) ? {errors: Object.keys(wrong).length > 0 ? wrong : {'': message}} : {}
 }
 
 async function deliver(matter) {

@@ -43,8 +43,8 @@ export async function similarTo(db: Reader, ability: Ability, text: Text, most: 
     likeThese(text.what),
   ]
   const inWords = latest.filter(({title, what}) => {
-    const whole = searchText(title, what)
-    return parts.some((part) => whole.includes(part)) || likeTitle(title) || likeWhat(what)
+    const whole = `${title}${what}`.replace(/\s+/g, '').toLowerCase()
+    return parts.some((part) => whole.includes(part)) || (text.title !== '' && likeTitle(title)) || likeWhat(what)
   })
   const near = latest.filter(({topic, subdistrict}) => topic === text.topic && subdistrict === text.subdistrict)
   return [...new Set([...inWords, ...(isPlaced ? near : [])])].slice(0, most)

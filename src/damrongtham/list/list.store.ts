@@ -1,4 +1,4 @@
-import {sql} from 'kysely'
+import {type SqlBool, sql} from 'kysely'
 import type {Ability} from '../../platform/access/ability.ts'
 import {amongFew, visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
@@ -57,20 +57,18 @@ export function valuesOf({q = '', year, state, district, ...same}: Asked): Value
 export function listQuery(db: Reader, ability: Ability, values: Values) {
   const {before, year, state, open, number, fiscalYear, ...content} = values
   let query = mattersFor(db, ability, Object.keys(content).length > 0 ? 'read' : 'know')
-  for (const [column, value] of [
-    ['fiscalYear', year],
-    ['fiscalYear', fiscalYear],
-    ['number', number],
-    ['state', state],
-  ] as const)
-    if (value !== undefined) query = query.where(sql.ref(column), '=', value)
-  if (number !== undefined) query = query.where('unitId', 'in', provinces(db))
+  const is = (column: string, value: unknown) => sql<SqlBool>`${sql.ref(column)} = ${value}`
+  if (number !== undefined)
+    query = query.where('unitId', 'in', provinces(db)).where(is('fiscalYear', fiscalYear)).where(is('number', number))
+  if (year) query = query.where(is('fiscalYear', year))
+  // nearly all matters are closed, so a year finds them sooner
+  if (state) query = query.where(year ? amongFew(is('state', state)) : is('state', state))
   if (open) query = query.where('state', 'in', openStates)
   if (before) query = query.where('id', '<', String(before))
   for (const [name, value] of Object.entries(content))
     if (name === 'unplaced') query = query.where('district', 'is', null)
     else if (name.startsWith('word')) query = query.where(sql<boolean>`search_text like ${value} escape '!'`)
-    else query = query.where(sql.ref(name), '=', value)
+    else query = query.where(is(name, value))
   return query.orderBy('id', 'desc').limit(sql.lit(atOnce + 1))
 }
 
@@ -108,7 +106,7 @@ export function ofPerson(db: Reader, ability: Ability, {nameIndex, phoneIndex}: 
     .execute()
 }
 
-const mostCompared = 500
+const mostCompared = 300
 
 /** The latest matters of a district and those without a place, with the beginning of their text. */
 export const latestIn = (db: Reader, ability: Ability, district: string | null) =>

@@ -1,0 +1,115 @@
+// Measures the centre's desk and search among 100,000 matters against their SQL run plainly. On the embedded database.
+import type {Compilable} from 'kysely'
+import {awaiting, countsQuery, firstQuery, waiting} from '../src/damrongtham/desk/desk.store.ts'
+import {listed, listQuery, valuesOf} from '../src/damrongtham/list/list.store.ts'
+import {type Asked, listAddress} from '../src/damrongtham/list/list.ts'
+import {listsOn} from '../src/damrongtham/lists.ts'
+import {searchTextOf} from '../src/damrongtham/matter/matter.actions.ts'
+import {openStates} from '../src/damrongtham/matter/matter.ts'
+import {indexesOf} from '../src/damrongtham/matter/petitioner.ts'
+import {insertMany} from '../src/platform/db/kept-insert.ts'
+import {askPlainly} from '../src/platform/db/kept-query.ts'
+import {newId} from '../src/platform/ids.ts'
+import {addDays} from '../src/platform/thai/day.ts'
+import {fiscalYearOf} from '../src/platform/thai/fiscal-year.ts'
+import {centreOffice} from '../test/support/centre.ts'
+import {person} from '../test/support/people.ts'
+import {countQueries} from '../test/support/queries.ts'
+import {median, report} from './ratio.ts'
+
+const [count, rounds] = [100_000, 7]
+const closing: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof centreOffice>[0]
+const {parts, province, nobody} = await centreOffice(t)
+const {db, clock, keys} = parts
+const today = clock.today()
+const {places, topics, channels} = await listsOn(db, today)
+const titles = ['ถนนเข้าหมู่บ้านขาด', 'หนี้นอกระบบ', 'แนวเขตที่ดินทับซ้อน', 'กลิ่นจากฟาร์มหมู', 'ไฟฟ้าตกทุกเย็น']
+const pick = <T>(list: readonly T[], nth: number) => list[nth % list.length] as T
+
+/** Ten years of them; those of the last two months are open. */
+const rows = Array.from({length: count}, (_, nth) => {
+  const age = Math.floor(((count - nth) * 3650) / count)
+  const [receivedOn, {district, subdistricts}] = [addDays(today, -age), pick(places, nth)]
+  const text = {title: `${pick(titles, nth)} ${nth}`, what: 'ผู้ร้องเล่าความเดือดร้อนและสิ่งที่ขอให้ช่วย '.repeat(6).trim()}
+  return {
+    ...{id: newId(), unitId: province, fiscalYear: fiscalYearOf(receivedOn), number: nth + 1, receivedOn, ...text},
+    ...{
+      channel: pick(channels, nth),
+      nature: 'complaint',
+      topic: pick(topics, nth >> 3),
+      urgent: Number(nth % 97 === 0),
+    },
+    ...{district, subdistrict: pick(subdistricts, nth >> 3), petitionerKind: 'person', replyWay: 'phone', mayShare: 0},
+    ...{recordedAt: clock.now(), recordedByName: '-', version: 1, searchText: searchTextOf(text)},
+    state: nth % 50 === 0 ? 'handed-over' : age > 60 ? 'closed' : pick(openStates, nth),
+  }
+})
+const petitioners = rows.map(({id}, nth) => ({
+  id: newId(),
+  matterId: id,
+  receiptHash: String(nth).padStart(64, '0'),
+  ...indexesOf(keys, {name: `สมชาย ใจดี${nth % 30_000}`, phone: null}),
+}))
+await db.transaction().execute(async (db) => {
+  await insertMany(db, 'matter', rows as never)
+  await insertMany(db, 'petitioner', petitioners as never)
+})
+
+const {caller, cookie} = await person(parts, {roles: ['centre-officer'], unitId: province})
+const officer = nobody.as(cookie)
+const {ability} = caller
+const queries = countQueries(parts)
+
+/** The shortest of as many runs as fit into 40 ms, and of two at least: the first after another act pays for that one. */
+async function timeOf(act: () => Promise<unknown>): Promise<number> {
+  const taken: number[] = []
+  for (const until = performance.now() + 40; taken.length < 2 || performance.now() < until; ) {
+    const start = performance.now()
+    await act()
+    taken.push(performance.now() - start)
+  }
+  return Math.min(...taken)
+}
+
+async function mediansOf(...acts: (() => Promise<unknown>)[]): Promise<number[]> {
+  const taken = acts.map((): number[] => [])
+  for (let round = 0; round < rounds; round++)
+    for (const [at, act] of acts.entries()) taken[at]?.push(await timeOf(act))
+  return taken.map(median)
+}
+
+async function compare(address: string, read: () => Promise<unknown>, statements: Compilable[]): Promise<void> {
+  const compiled = statements.map((each) => each.compile())
+  const plainly = () => Promise.all(compiled.map(({sql, parameters}) => askPlainly(db, sql, parameters)))
+  const [own = 0, bare = 0, page = 0] = await mediansOf(read, plainly, () => officer.get(address))
+  queries.reset()
+  await officer.get(address)
+  const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page ${page.toFixed(1)} ms in ${queries.count()} queries`
+  report({name: `${decodeURIComponent(address)} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
+}
+
+const ofDesk = [countsQuery(db, ability), ...awaiting.map((state) => firstQuery(db, ability, state))]
+await compare('/damrongtham', () => waiting(db, ability), ofDesk)
+const searches: Asked[] = [
+  {},
+  {q: 'ฟาร์ม'},
+  {q: 'นอกระบบ 4321'},
+  {q: '99999/2570'},
+  {state: 'open', district: 'ดอนตาล'},
+  {state: 'closed', year: '2563'},
+]
+for (const asked of searches)
+  await compare(listAddress(asked), () => listed(db, ability, asked), [listQuery(db, ability, valuesOf(asked))])
+
+for (const typed of [{name: 'สมชาย ใจดี123'}, {what: 'ฟาร์มหมูส่งกลิ่น', place: 'ดอนตาล ป่าไร่'}]) {
+  const [ms = 0] = await mediansOf(() => officer.postJson('/damrongtham/matters/alike', typed))
+  report({
+    name: `while typing ${Object.keys(typed)}, ms`,
+    ratio: ms,
+    limit: 100,
+    atLeast: false,
+    detail: `${count} matters`,
+  })
+}
+for (const close of closing.reverse()) await close()

@@ -1,0 +1,136 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Page} from 'playwright-core'
+import {petitionerOf} from '../../src/damrongtham/matter/matter.store.ts'
+import {receiptHash} from '../../src/platform/door/receipt-code.ts'
+import {sessionCookie} from '../../src/platform/identity/who.ts'
+import type {Client} from '../support/app.ts'
+import {centreOffice} from '../support/centre.ts'
+import {browserOfAll} from './browser.ts'
+
+const entry = '/damrongtham/matters/new'
+
+async function deviceOf(t: ExecutionContext, who: Client, width: number) {
+  const viewport = {width, height: 800}
+  const context = await (await browserOfAll()).newContext({baseURL: who.url, locale: 'th-TH', viewport})
+  t.teardown(() => context.close())
+  const faults: string[] = []
+  context.setDefaultTimeout(20_000)
+  context.on('weberror', (error) => faults.push(error.error().message))
+  const signIn = ({cookie, url}: Client) =>
+    context.addCookies([{name: sessionCookie, value: cookie?.slice(sessionCookie.length + 1) ?? '', url}])
+  await signIn(who)
+  return {context, signIn, faults, page: await context.newPage()}
+}
+
+const lines = (page: Page, state: string) => page.locator(`#outbox li[data-state="${state}"]`)
+const register = (page: Page) => page.getByRole('button', {name: 'รับเรื่องและออกใบรับ'}).click()
+
+/** Everything that pages of this site have left on the device. */
+const leftOn = (page: Page) =>
+  page.evaluate<string>(`new Promise((resolve) => {
+    indexedDB.open('outbox').onsuccess = ({target}) => {
+      target.result.transaction('matters').objectStore('matters').getAll().onsuccess = ({target}) =>
+        resolve(JSON.stringify([target.result, sessionStorage, localStorage]))
+    }
+  })`)
+
+test.serial('a usual matter is entered with the keyboard alone, with earlier ones shown meanwhile', async (t) => {
+  const {officer, matter, parts} = await centreOffice(t)
+  await matter()
+  await matter({title: 'หนี้นอกระบบ', what: 'เจ้าหนี้ข่มขู่ทุกวัน', topic: 'หนี้สิน'}, null)
+  const {page, faults} = await deviceOf(t, officer, 1280)
+  await page.goto(entry)
+  for (const words of ['บัวลา ผาสุข', '0810000012']) {
+    await page.keyboard.type(words)
+    await page.keyboard.press('Tab')
+  }
+  await page.locator('#same').getByText('1/2570').waitFor()
+
+  // the answer to the first text is held back until the second has been shown
+  const held = Promise.withResolvers<() => Promise<void>>()
+  await page.route('**/alike', (route) =>
+    new URLSearchParams(route.request().postData() ?? '').get('what') === 'เจ้าหนี้ข่มขู่'
+      ? held.resolve(() => route.continue().catch(() => undefined))
+      : route.continue(),
+  )
+  await page.keyboard.insertText('เจ้าหนี้ข่มขู่')
+  const letGo = await held.promise
+  await page.keyboard.press('Control+A')
+  await page.keyboard.insertText('น้ำเซาะถนนขาด')
+  await page.locator('#similar').getByText('1/2570').waitFor()
+  await letGo()
+  await page.keyboard.press('Tab')
+  await page.keyboard.type('ภูวง')
+  t.notRegex(await page.locator('#similar').innerText(), /หนี้/)
+  await page.keyboard.press('Tab')
+  await page.keyboard.type('ถนน')
+  await page.keyboard.press('Enter')
+  await page.keyboard.press('Control+Enter')
+  await page.locator('.sheet').getByText('3/2570').waitFor()
+  const row = await parts.db.selectFrom('matter').selectAll().where('number', '=', 3).executeTakeFirstOrThrow()
+  t.like(row, {title: 'น้ำเซาะถนนขาด', district: 'หนองสูง', subdistrict: 'ภูวง', topic: 'ถนน น้ำ และไฟฟ้า'})
+  t.notRegex(await leftOn(page), /น้ำเซาะ|บัวลา/)
+  t.deepEqual(faults, [])
+})
+
+test.serial('matters typed without a line arrive days later, each once, with their day and code', async (t) => {
+  const {officer, head, parts} = await centreOffice(t)
+  const {context, page, signIn, faults} = await deviceOf(t, officer, 375)
+  await page.goto(entry)
+  await page.locator('#offline-ready').waitFor()
+  await context.setOffline(true)
+  await page.goto('/damrongtham')
+  // until the page is loaded again, it is three days earlier
+  await page.evaluate(`Date.now = () => ${Date.now() - 3 * 86_400_000} + Math.round(performance.now())`)
+  await page.getByLabel('ชื่อผู้ร้อง').fill('นายคำพัน ดีมาก')
+  await register(page)
+  await page.locator('#f-what-error').waitFor()
+  await page.getByLabel('รายละเอียด').fill('ฝายแตก น้ำไม่เข้านา')
+  await page.getByText('ที่อยู่ วันที่รับ').click()
+  const picture = {name: 'ฝาย.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.4\n%%EOF')}
+  await page.getByLabel('เอกสารและภาพ').setInputFiles(picture)
+  await register(page)
+  const code = await lines(page, 'waiting').locator('[data-code]').innerText()
+  await page.getByLabel('รายละเอียด').fill('ไฟฟ้าตกทุกเย็น')
+  await page.getByLabel('โทรศัพท์').fill('ไม่มี')
+  await register(page)
+  await lines(page, 'waiting').nth(1).waitFor()
+  await page.reload()
+  await lines(page, 'waiting').nth(1).waitFor()
+  t.is(await page.evaluate('document.documentElement.scrollWidth'), 375)
+
+  await context.clearCookies()
+  await context.setOffline(false)
+  await lines(page, 'signed-out').waitFor()
+
+  await signIn(head)
+  // the first attempt arrives, and its answer does not
+  await page.evaluate(`{
+    const real = fetch
+    window.fetch = (...given) => real(...given).then(() => Promise.reject(new Error('lost')))
+    dispatchEvent(new Event('online'))
+  }`)
+  await lines(page, 'signed-out').waitFor({state: 'detached'})
+  const rows = () => parts.db.selectFrom('matter').selectAll().orderBy('id').execute()
+  t.deepEqual([(await rows()).length, await lines(page, 'waiting').count()], [1, 2])
+  await page.goto('/damrongtham')
+  await lines(page, 'sent').getByText('1/2570').waitFor()
+
+  await lines(page, 'refused').getByRole('button', {name: 'แก้ไขแล้วส่งใหม่'}).click()
+  await page.locator('#f-phone-error').waitFor()
+  t.is(await page.getByLabel('รายละเอียด').inputValue(), 'ไฟฟ้าตกทุกเย็น')
+  await page.getByLabel('โทรศัพท์').fill('')
+  await register(page)
+  await page.locator('.sheet').getByText('2/2570').waitFor()
+
+  const all = await rows()
+  t.deepEqual(
+    all.map(({title, receivedOn}) => `${receivedOn} ${title}`),
+    ['2027-01-12 ฝายแตก น้ำไม่เข้านา', '2027-01-12 ไฟฟ้าตกทุกเย็น'],
+  )
+  const id = all[0]?.id ?? ''
+  t.is((await petitionerOf(parts.db, id)).receiptHash, receiptHash(parts.keys, code))
+  t.like((await head.getJson(`/damrongtham/matters/${id}`)).json().files, [{name: 'ฝาย.pdf'}])
+  t.notRegex(await leftOn(page), /ฝาย|คำพัน|ไฟฟ้า/)
+  t.deepEqual(faults, [])
+})
