@@ -34,6 +34,7 @@ export const peopleReached = later(async () => (await source()).peopleReached)
 export const addParties = later(async () => (await source()).addParties)
 export const takeBack = later(async () => (await source()).takeBack)
 export const placePastSecretary = later(async () => (await source()).placePastSecretary)
+export const secretMatterDemo = later(async () => (await import('./offer/demo.ts')).secretMatterDemo)
 
 export const committee: Slice = {
   name: 'committee',

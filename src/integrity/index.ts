@@ -63,5 +63,6 @@ export const integrity: Slice = {
     of.subject === 'AgendaItem'
       ? (await import('./resolution/resolution.panel.ts')).itemPanels(parts, caller, of, lang)
       : [],
+  demo: async (parts) => (await import('./demo/index.ts')).demo(parts),
   sends: async () => [(await import('./step/paper.ts')).stepPaper],
 }

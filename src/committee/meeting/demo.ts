@@ -5,6 +5,7 @@ import {addDays, type Day} from '../../platform/thai/day.ts'
 import {type Caller, inWork, type Work} from '../../platform/work.ts'
 import {addItem} from '../agenda/agenda-item.actions.ts'
 import type {ItemInput} from '../agenda/agenda-item.ts'
+import {placeOffer} from '../offer/offer.actions.ts'
 import {addTask, recordDissent, resolve} from '../resolution/resolution.actions.ts'
 import type {VoteInput} from '../resolution/resolution.ts'
 import {closeItem, noteDiscussion, openItem} from '../room/item-in-room.actions.ts'
@@ -14,8 +15,8 @@ import {committeesFor} from './meeting.store.ts'
 import {replyToNotice, sendNotice} from './notice.actions.ts'
 import {type Seat, seatsOn} from './seat.store.ts'
 
-type House = {parts: Parts; caller: Caller; committeeId: string}
-type Matter = Partial<ItemInput> & {title: string}
+export type House = {parts: Parts; caller: Caller; committeeId: string}
+type Matter = Partial<ItemInput> & {title: string; offer?: {id: string; version: number}}
 type Dealt = Matter & {discussion?: string; vote?: Partial<VoteInput>; dissent?: string; task?: string}
 
 const planned = (committeeId: string, heldOn: Day) => ({
@@ -67,7 +68,10 @@ async function called(house: House, heldOn: Day, matters: readonly Matter[], let
   const notice = addDays(heldOn, -10)
   const id = await onDay(house, notice, '02:00', async (work) => {
     const made = await planMeeting(work, planned(house.committeeId, heldOn))
-    for (const matter of matters) await addItem(work, made, item(matter))
+    for (const matter of matters)
+      await (matter.offer
+        ? placeOffer(work, matter.offer.id, {meetingId: made, part: '4', version: matter.offer.version})
+        : addItem(work, made, item(matter)))
     return made
   })
   const given = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
@@ -75,7 +79,13 @@ async function called(house: House, heldOn: Day, matters: readonly Matter[], let
   return {id, seats: (await seatsOn(house.parts.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
 }
 
-async function held(house: House, heldOn: Day, matters: readonly Dealt[], letter: string, away = 1): Promise<void> {
+export async function held(
+  house: House,
+  heldOn: Day,
+  matters: readonly Dealt[],
+  letter: string,
+  away = 1,
+): Promise<void> {
   const {id, seats} = await called(house, heldOn, matters, letter)
   const there = seats.slice(0, seats.length - away)
   for (const seat of seats.slice(there.length))

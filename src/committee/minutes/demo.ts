@@ -14,10 +14,10 @@ export async function minutesDemo(parts: Parts): Promise<void> {
   const held = await parts.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
   const byCommittee = Map.groupBy(held, ({committeeId}) => committeeId)
   for (const meetings of byCommittee.values())
-    for (const [at, meeting] of meetings.entries()) await write(parts, caller, meeting, meetings[at + 1] ?? null)
+    for (const [at, meeting] of meetings.entries()) await minuted(parts, caller, meeting, meetings[at + 1] ?? null)
 }
 
-async function write(parts: Parts, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
+export async function minuted(parts: Parts, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
   const on = <T>(day: Day, act: (work: Work) => Promise<T>) =>
     inWork({...parts, clock: {...parts.clock, today: () => day, now: () => `${day}T04:30:00.000Z`}}, caller, act)
   await on(addDays(heldOn, 4), async (work) => {

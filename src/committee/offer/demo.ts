@@ -2,7 +2,9 @@
 import {actorNamed} from '../../platform/identity/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {inWork} from '../../platform/work.ts'
-import {offerRecords} from './offer.actions.ts'
+import {held} from '../meeting/demo.ts'
+import {minuted} from '../minutes/demo.ts'
+import {offerRecords, placeOffer} from './offer.actions.ts'
 import {offerKinds} from './offer.ts'
 
 const subject = 'Finding'
@@ -20,4 +22,21 @@ export async function offerDemo(parts: Parts): Promise<void> {
   const ids = overdue.map(({id}) => id)
   const note = 'หน่วยรับตรวจได้รับการติดตามแล้ว แต่ยังไม่แล้วเสร็จ'
   await inWork(parts, caller, (work) => offerRecords(work, parts, {subject, ids, committeeId: committee.id, note}))
+}
+
+/** The secretary deals with the secret matter that waits: it is resolved today, or goes on the next agenda. */
+export async function secretMatterDemo(parts: Parts, resolution: string | null): Promise<void> {
+  const [actor, today] = [await actorNamed(parts, 'secretary'), parts.clock.today()]
+  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  const waiting = parts.db.selectFrom('agendaOffer').selectAll().where('subject', '<>', subject).orderBy('id', 'desc')
+  const offer = await waiting.executeTakeFirstOrThrow()
+  const {id, committeeId, title, version} = offer
+  const meetings = parts.db.selectFrom('meeting').selectAll().where('committeeId', '=', committeeId).orderBy('heldOn')
+  const next = await meetings.where('heldOn', '>', today).executeTakeFirstOrThrow()
+  if (resolution === null) {
+    await inWork(parts, caller, (work) => placeOffer(work, id, {meetingId: next.id, part: '4', version}))
+    return
+  }
+  await held({parts, caller, committeeId}, today, [{title, offer, vote: {text: resolution}}], 'มห 0017/ว 2874')
+  await minuted(parts, caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
 }

@@ -1,0 +1,131 @@
+// What the people of the example do in a docket: through the same actions as the pages, with what they would type.
+import {nobody} from '../../platform/access/actor.ts'
+import {sign} from '../../platform/decision/index.ts'
+import type {State} from '../../platform/http/context.ts'
+import {readForm} from '../../platform/http/read-form.ts'
+import {actorNamed} from '../../platform/identity/index.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import {addDays, type Day} from '../../platform/thai/day.ts'
+import {inWork, type Work} from '../../platform/work.ts'
+import {enterComplaint} from '../complaint/complaint.actions.ts'
+import {entryInput} from '../complaint/complaint.ts'
+import {letterInput} from '../complaint/letter.ts'
+import type {StepName} from '../docket/details.ts'
+import {docketById, dossierOf} from '../docket/docket.store.ts'
+import {lockDocket} from '../docket/held.ts'
+import {accusation} from '../docket/people/accused.actions.ts'
+import {assignment} from '../docket/people/duty.actions.ts'
+import {fileGrievance} from '../grievance/grievance.actions.ts'
+import {membersOf} from '../inquiry/members.ts'
+import {kindOf} from '../kinds.ts'
+import {asComplainant, sendLetter} from '../report/report.actions.ts'
+import {officialMeant} from '../step/ask.ts'
+import {takeStep} from '../step/step.actions.ts'
+import {atWork} from '../step/step-write.ts'
+
+/** `parts` are those of the deed's day; `docketId` is set by the first deed of a story. */
+export type Scene = {parts: Parts; provinceId: string; docketId: string; letter(): string}
+export type Deed = (scene: Scene) => Promise<unknown>
+
+/** What happened, so many days ago. */
+export type Story = [ago: number, ...deeds: Deed[]][]
+
+type Typed = State['body']
+
+export const typedDay = (day: Day): string => formatDay(day, 'th', 'numeric')
+const today = ({parts}: Scene) => parts.clock.today()
+
+async function as<T>({parts}: Scene, account: string | null, act: (work: Work) => Promise<T>): Promise<T> {
+  const actor = account === null ? nobody : await actorNamed(parts, account)
+  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  return inWork(parts, account === null ? asComplainant(caller) : caller, act)
+}
+
+async function official(scene: Scene, name: string) {
+  const found = await officialMeant({db: scene.parts.db, provinceId: scene.provinceId, day: today(scene)}, name)
+  if ('key' in found) throw new Error(`the example workbook has no ${name}`)
+  return found
+}
+
+export const entered =
+  (against: string, typed: Typed, by = 'hr-officer'): Deed =>
+  async (scene) => {
+    const receivedOn = typedDay(today(scene))
+    const centre = typed.channel === 'damrongtham' && {centreOn: typedDay(addDays(today(scene), -1))}
+    const given = readForm(entryInput, {channel: 'letter', signed: 'yes', receivedOn, ...centre, ...typed})
+    const entry = {unitId: scene.provinceId, given, accused: [await official(scene, against)], files: []}
+    scene.docketId = (await as(scene, by, (work) => enterComplaint(work, scene.parts, entry))).id ?? ''
+  }
+
+/** Through the public page. The head of HR then names the accused and assigns the officer. */
+export const reported =
+  (against: string, typed: Typed): Deed =>
+  async (scene) => {
+    const {parts} = scene
+    const letter = readForm(letterInput, typed)
+    await as(scene, null, (work) => sendLetter(work, parts, letter))
+    const sent = parts.db.selectFrom('docket').select('id').where('title', '=', letter.title)
+    scene.docketId = (await sent.executeTakeFirstOrThrow()).id
+    const [accused, officer] = [await official(scene, against), await actorNamed(parts, 'hr-officer')]
+    await as(scene, 'hr-head', async (work) => {
+      const at = async () => ({...atWork(work, parts, await lockDocket(work, scene.docketId)), row: ''})
+      await accusation.act(work, await at(), {official: accused})
+      await assignment.act(work, await at(), {account: officer, official: null})
+    })
+  }
+
+export const grieved =
+  (knownDaysBefore: number, typed: Typed): Deed =>
+  async (scene) => {
+    const days = {receivedOn: typedDay(today(scene)), causeKnownOn: typedDay(addDays(today(scene), -knownDaysBefore))}
+    scene.docketId = (
+      await as(scene, 'hr-officer', (work) => fileGrievance(work, scene.parts, {...days, ...typed}, []))
+    ).id
+  }
+
+const dossierIn = async ({parts: {db}, docketId}: Scene) => dossierOf(db, await docketById(db, docketId))
+
+/** Takes a step, or submits it. Where its form has boxes for the accused or the members, all are ticked. */
+export const step =
+  (kind: StepName, typed: Typed = {}, by = 'hr-officer'): Deed =>
+  async (scene) => {
+    const dossier = await dossierIn(scene)
+    const members = membersOf({...dossier, who: null}, today(scene))
+    const ticked = {
+      accused: dossier.accused.map(({id}) => id),
+      present: members.map(({key}) => key),
+      signers: members.flatMap(({key, capacity}) => (capacity === 'chair' ? [] : key)),
+      answered: dossier.steps.findLast((each) => each.kind === 'committee-answered')?.id ?? '',
+    }
+    const letter = kindOf(kind)?.letter && kind !== 'charged' ? scene.letter() : ''
+    const body = {onDay: typedDay(today(scene)), letter, ...ticked, ...typed}
+    await as(scene, by, (work) => takeStep(work, scene.parts, {docketId: scene.docketId, kind, body}))
+  }
+
+const signature =
+  (account: string, outcome: 'agree' | 'approve'): Deed =>
+  async (scene) => {
+    const {id, version} = await scene.parts.db
+      .selectFrom('docketStep')
+      .innerJoin('decision', 'decision.id', 'docketStep.decisionId')
+      .select(['decision.id', 'decision.version'])
+      .where('docketId', '=', scene.docketId)
+      .where('docketStep.state', '=', 'proposed')
+      .executeTakeFirstOrThrow()
+    await as(scene, account, (work) => sign(work, scene.parts, id, {outcome, words: null, returnTo: null, version}))
+  }
+
+export const agreed = signature('head-of-office', 'agree')
+
+/** A step that goes up and is signed on one day. */
+export const signed =
+  (kind: StepName, typed: Typed): Deed =>
+  async (scene) => {
+    for (const deed of [step(kind, typed), agreed, signature('governor', 'approve')]) await deed(scene)
+  }
+
+export const takenUp = (words: string): Deed =>
+  signed('screened', {end: 'ours', marks: ['signed', 'identified', 'enough'], words})
+export const receiptSent = step('told', {what: 'receipt'})
+export const byHand = {way: 'hand'}
