@@ -51,7 +51,7 @@ async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: strin
   const forms = await Promise.all(parts.slices.flatMap(({sends}) => (sends ? [sends()] : [])))
   t.deepEqual(
     forms.flatMap((some) => some.map(({name}) => name)).sort(),
-    [...Object.keys(places), 'resolution-letter'].sort(),
+    [...Object.keys(places), 'docket-paper', 'resolution-letter'].sort(),
     'each kind of paper that goes out is read here',
   )
   const chief = await signedIn(parts, nobody, 'chief-auditor')
@@ -77,6 +77,11 @@ async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: strin
     .where('state', '=', 'noted')
     .executeTakeFirstOrThrow()
   found.push({kind: 'decision', address: `/decisions/${decision.id}/print`, client: chief})
+  const head = await signedIn(parts, nobody, 'hr-head')
+  const steps = parts.db.selectFrom('docketStep').select(['id', 'docketId', 'kind']).where('paper', 'is not', null)
+  const done = await steps.where('state', '=', 'done').execute()
+  for (const {id, docketId, kind} of new Map(done.map((step) => [step.kind, step])).values())
+    found.push({kind, address: `/integrity/dockets/${docketId}/steps/${id}/paper`, client: head})
   return found
 }
 

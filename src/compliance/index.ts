@@ -14,6 +14,7 @@ export type {CheckOptions, CheckReport} from './check-steps.ts'
 export {provinceUnit} from './office-parameter.store.ts'
 
 export const checkAll = later(async () => (await import('./check.ts')).checkAll)
+export const checkSecrets = later(async () => (await import('./check.ts')).checkSecrets)
 export const numberInForce = later(async () => (await import('./number-in-force.ts')).numberInForce)
 export const numbersInForce = later(async () => (await import('./number-in-force.ts')).numbersInForce)
 export const numberSources = later(async () => (await import('./number-in-force.ts')).numberSources)

@@ -48,6 +48,10 @@ const kinds = [
   '/committees/:id/statistics/print',
   '/decisions/:id/print',
   '/integrity/statistics/print',
+  '/integrity/clocks',
+  '/integrity/dockets/:id/cover',
+  '/integrity/dockets/:id/steps/:step/paper',
+  '/integrity/statistics/print',
   '/meetings/:id/attendance',
   '/meetings/:id/invitation',
   '/meetings/:id/minutes/items/:item/extract',
@@ -95,6 +99,7 @@ const readers = {
     '/personnel/officials/retirements',
     '/personnel/orders',
   ],
+  'hr-head': ['/integrity/cases'],
   secretary: ['/'],
 }
 

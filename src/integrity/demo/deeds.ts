@@ -12,7 +12,6 @@ import {enterComplaint} from '../complaint/complaint.actions.ts'
 import {entryInput} from '../complaint/complaint.ts'
 import {letterInput} from '../complaint/letter.ts'
 import type {StepName} from '../docket/details.ts'
-import {docketById, dossierOf} from '../docket/docket.store.ts'
 import {lockDocket} from '../docket/held.ts'
 import {accusation} from '../docket/people/accused.actions.ts'
 import {assignment} from '../docket/people/duty.actions.ts'
@@ -21,7 +20,9 @@ import {membersOf} from '../inquiry/members.ts'
 import {kindOf} from '../kinds.ts'
 import {asComplainant, sendLetter} from '../report/report.actions.ts'
 import {officialMeant} from '../step/ask.ts'
-import {takeStep} from '../step/step.actions.ts'
+import {takeStep, whoOf} from '../step/step.actions.ts'
+import type {StepKind} from '../step/step.ts'
+import {formOf} from '../step/step-form.ts'
 import {atWork} from '../step/step-write.ts'
 
 /** `parts` are those of the deed's day; `docketId` is set by the first deed of a story. */
@@ -33,7 +34,7 @@ export type Story = [ago: number, ...deeds: Deed[]][]
 
 type Typed = State['body']
 
-export const typedDay = (day: Day): string => formatDay(day, 'th', 'numeric')
+const typedDay = (day: Day): string => formatDay(day, 'th', 'numeric')
 const today = ({parts}: Scene) => parts.clock.today()
 
 async function as<T>({parts}: Scene, account: string | null, act: (work: Work) => Promise<T>): Promise<T> {
@@ -84,24 +85,19 @@ export const grieved =
     ).id
   }
 
-const dossierIn = async ({parts: {db}, docketId}: Scene) => dossierOf(db, await docketById(db, docketId))
-
-/** Takes a step, or submits it. Where its form has boxes for the accused or the members, all are ticked. */
+/** Takes a step, or submits it. What is not typed stays as the form has it, and all members are present. */
 export const step =
-  (kind: StepName, typed: Typed = {}, by = 'hr-officer'): Deed =>
-  async (scene) => {
-    const dossier = await dossierIn(scene)
-    const members = membersOf({...dossier, who: null}, today(scene))
-    const ticked = {
-      accused: dossier.accused.map(({id}) => id),
-      present: members.map(({key}) => key),
-      signers: members.flatMap(({key, capacity}) => (capacity === 'chair' ? [] : key)),
-      answered: dossier.steps.findLast((each) => each.kind === 'committee-answered')?.id ?? '',
-    }
-    const letter = kindOf(kind)?.letter && kind !== 'charged' ? scene.letter() : ''
-    const body = {onDay: typedDay(today(scene)), letter, ...ticked, ...typed}
-    await as(scene, by, (work) => takeStep(work, scene.parts, {docketId: scene.docketId, kind, body}))
-  }
+  (name: StepName, typed: Typed = {}, by = 'hr-officer'): Deed =>
+  (scene) =>
+    as(scene, by, async (work) => {
+      const [{parts, docketId}, kind] = [scene, kindOf(name) as StepKind]
+      const dossier = await lockDocket(work, docketId)
+      const at = atWork(work, parts, dossier, whoOf(kind, dossier, null)?.id)
+      const {first} = await formOf(kind, at, String)
+      const present = membersOf(at, work.today).map(({key}) => key)
+      const letter = first.letter || (kind.letter && name !== 'charged' ? scene.letter() : '')
+      await takeStep(work, parts, {docketId, kind: name, body: {...first, letter, present, ...typed}})
+    })
 
 const signature =
   (account: string, outcome: 'agree' | 'approve'): Deed =>

@@ -1,5 +1,5 @@
 // The twelve dockets of the example province, written day by day.
-import {checkAll} from '../../compliance/index.ts'
+import {checkSecrets} from '../../compliance/index.ts'
 import {console as consoleActor} from '../../platform/access/actor.ts'
 import {holidayCalendar} from '../../platform/settings/index.ts'
 import {changeSetting} from '../../platform/settings/setting.actions.ts'
@@ -39,7 +39,7 @@ export async function demo(parts: Parts): Promise<void> {
       await deed(scene)
     }
   }
-  await checkAll(parts, {})
+  await checkSecrets(parts, {})
 }
 
 async function openReport(parts: Parts): Promise<void> {

@@ -99,13 +99,8 @@ const anonymous: Story = [
   [
     98,
     step('post-stated', {
-      personnelType: 'ข้าราชการ',
-      post: 'เจ้าพนักงานพัสดุชำนาญงาน',
-      rank: 'ทั่วไป ชำนาญงาน',
-      agency: 'สำนักงานพัฒนาชุมชนจังหวัดมุกดาหาร',
       administration: 'provincial',
       department: 'กรมการพัฒนาชุมชน',
-      ministry: 'กระทรวงมหาดไทย',
       source: 'คำสั่งแต่งตั้งของกรมการพัฒนาชุมชน',
     }),
     signed('screened', {
@@ -148,20 +143,22 @@ const anonymous: Story = [
   ],
 ]
 
-const finding = {letter: 'ปช 0040(มห)/118', finder: 'nacc', offence: 'corruption', section: 'มาตรา 85 (1)'}
-
 const fromNacc: Story = [
   [
     10,
     entered('ศรายุทธ รัตนสีล้ำ', {
       channel: 'nacc',
-      letter: finding.letter,
+      letter: 'ปช 0040(มห)/118',
       title: 'เบิกค่าอาหารและที่พักของการอบรมที่ไม่ได้จัดจริง',
       category: 'corruption',
       what: 'คณะกรรมการ ป.ป.ช. ส่งรายงานการไต่สวนและมติชี้มูลความผิด เพื่อให้พิจารณาโทษทางวินัย',
       signed: 'no',
     }),
-    step('finding-received', {...finding, words: 'ทำหลักฐานการอบรมเกษตรกรสี่รุ่นเป็นเท็จ และเบิกเงิน 186,000 บาทไปเป็นของตน'}),
+    step('finding-received', {
+      offence: 'corruption',
+      section: 'มาตรา 85 (1)',
+      words: 'ทำหลักฐานการอบรมเกษตรกรสี่รุ่นเป็นเท็จ และเบิกเงิน 186,000 บาทไปเป็นของตน',
+    }),
   ],
 ]
 

@@ -103,8 +103,9 @@ export function returnWords(now: Now, effect: Effect | undefined): string | null
   return [ends, effect.returns ? `${ends ? 'และ' : ''}${back}` : stays].filter(Boolean).join(' ') || null
 }
 
+/** ครั้งที่ and เรื่องแดงที่ need no ที่ before them. */
 export const citedAs = ({letter, onDay}: Pick<Step, 'letter' | 'onDay'>): string =>
-  `${letter ? `ที่ ${letter} ` : ''}ลงวันที่ ${longDay(onDay)}`
+  `${letter ? `${/^\S*ที่/.test(letter) ? '' : 'ที่ '}${letter} ` : ''}ลงวันที่ ${longDay(onDay)}`
 
 export const problemAt = (field: string, key: string, values = {}): Problem => ({
   field,

@@ -64,7 +64,7 @@ export const reportedUp = stepKind({
           เรื่องที่กล่าวหา: at.docket.title,
           ผลการดำเนินการ: resultOf(at, decision),
           คำสั่งหรือหนังสือ: citedAs(decision),
-          ตามมติ: say.groundsWords(at).join(' และ'),
+          สั่งตาม: say.groundsWords(at).join(' และ'),
         }),
         ...say.paragraphs(words),
       ],
