@@ -51,5 +51,5 @@ test('the example has twelve dockets, each where its story leaves it and open to
   const paper = async (kind: string) =>
     (await head.get(steps.find((it: {kind: string}) => it.kind === kind).paper)).text
   t.regex(await paper('penalty-ordered'), /มติ อ\.ก\.พ\.จังหวัด ครั้งที่ 1\/2568 /)
-  t.regex(await paper('penalty-cancelled'), /คำวินิจฉัยของ ก\.พ\.ค\. เรื่องแดงที่ .*ในตำแหน่งเดิม ตั้งแต่วันที่ 22 ธันวาคม/s)
+  t.regex(await paper('penalty-cancelled'), /คำวินิจฉัยของ ก\.พ\.ค\. เรื่องแดงที่ .*ให้กลับเข้ารับราชการใน.* ตั้งแต่วันที่ 22 ธันวาคม/s)
 })

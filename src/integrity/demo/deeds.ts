@@ -12,9 +12,9 @@ import {enterComplaint} from '../complaint/complaint.actions.ts'
 import {entryInput} from '../complaint/complaint.ts'
 import {letterInput} from '../complaint/letter.ts'
 import type {StepName} from '../docket/details.ts'
-import {lockDocket} from '../docket/held.ts'
-import {accusation} from '../docket/people/accused.actions.ts'
-import {assignment} from '../docket/people/duty.actions.ts'
+import {addAccused} from '../docket/docket.actions.ts'
+import {giveDuty} from '../docket/guard.ts'
+import {holdDocket, lockDocket} from '../docket/held.ts'
 import {fileGrievance} from '../grievance/grievance.actions.ts'
 import {membersOf} from '../inquiry/members.ts'
 import {kindOf} from '../kinds.ts'
@@ -70,9 +70,8 @@ export const reported =
     scene.docketId = (await sent.executeTakeFirstOrThrow()).id
     const [accused, officer] = [await official(scene, against), await actorNamed(parts, 'hr-officer')]
     await as(scene, 'hr-head', async (work) => {
-      const at = async () => ({...atWork(work, parts, await lockDocket(work, scene.docketId)), row: ''})
-      await accusation.act(work, await at(), {official: accused})
-      await assignment.act(work, await at(), {account: officer, official: null})
+      const dossier = await addAccused(work, await holdDocket(work, scene.docketId, 'assign'), accused)
+      await giveDuty(work, dossier, officer, 'officer')
     })
   }
 

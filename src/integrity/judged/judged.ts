@@ -20,6 +20,10 @@ export const judgedRecords: Record<string, RecordKind> = {
       maySome(ability)
         ? docketsFor(db, ability).innerJoin('accused', 'accused.docketId', 'docket.id').select('accused.id')
         : null,
+    async names(db, ids) {
+      const rows = await db.selectFrom('accused').select(['id', 'name']).where('id', 'in', ids).execute()
+      return new Map(rows.map(({id, name}) => [id, name]))
+    },
   },
 }
 

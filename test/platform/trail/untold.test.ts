@@ -29,6 +29,7 @@ const untold: Reasons = {
   'is saved while somebody types; the event of the minutes tells it': 'agendaItem.discussion',
   'is for the person and his assessor; the result is told': 'appraisalItem.selfScore appraisalShare.selfComment',
   'is known when the last piece of a new file is written': 'file.sha256',
+  'would tell the whole committee whom a secret matter concerns': 'agendaOffer.concerned',
   'is about a file that is deleted after some days': 'import.*',
 }
 
@@ -43,12 +44,14 @@ const untoldAtFirst: Reasons = {
   'is told by its length, as it may be many pages':
     'auditCharter.text longTermAuditPlan.strategy engagementReport.summary',
   'is how a file was read; the file and the hash of its rows are told': 'ledger.fields ledger.sheets',
+  'would let a guessed letter or code be tried': 'complainant.letterHash complainant.receiptHash',
   'is for few eyes': 'ballot.choice recusal.ground recusal.way riskOpinion.scores',
   'says how the record came about':
     'account.lang decision.amount decision.note mandate.matters appraisalReview.agrees correctionRequest.asked ' +
     'crossReference.fromKind crossReference.toKind decision.matter engagementSample.size ' +
     'engagementSample.populationHash mandate.awaitsSecond ' +
     'officialEntry.deed personnelOrder.origin qualityAssessment.kind qualityAssessment.onPaper ' +
+    'decision.subject agendaItem.sourceSubject agendaChange.kind ' +
     'resolution.members resolution.entitled resolution.present',
 }
 
