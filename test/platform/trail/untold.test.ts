@@ -45,6 +45,7 @@ const untoldAtFirst: Reasons = {
     'auditCharter.text longTermAuditPlan.strategy engagementReport.summary',
   'is how a file was read; the file and the hash of its rows are told': 'ledger.fields ledger.sheets',
   'would let a guessed letter or code be tried': 'complainant.letterHash complainant.receiptHash',
+  'would tell who came to the Damrongtham centre': 'petitioner.*',
   'is for few eyes': 'ballot.choice recusal.ground recusal.way riskOpinion.scores',
   'says how the record came about':
     'account.lang decision.amount decision.note mandate.matters appraisalReview.agrees correctionRequest.asked ' +
