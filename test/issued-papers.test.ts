@@ -27,6 +27,12 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'appraisal-honours': ['hr-head', (id) => `/appraisal/rounds/${id}/honours/print`],
 }
 
+/** These name nobody whose record could change, and are read in the tests of consumers and permissions. */
+const ofTheCounter = [
+  ...['consumer-evidence', 'mediation-invitation', 'mediation-record', 'consumer-agreement', 'consumer-referral'],
+  ...['permission-note', 'permission-delay', 'permission-result'],
+]
+
 /** What happens to people, offices and records after a paper went out. */
 const changes = {
   'people take other names': ({db}: Parts, word: string) => db.updateTable('official').set({surname: word}).execute(),
@@ -51,7 +57,7 @@ async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: strin
   const forms = await Promise.all(parts.slices.flatMap(({sends}) => (sends ? [sends()] : [])))
   t.deepEqual(
     forms.flatMap((some) => some.map(({name}) => name)).sort(),
-    [...Object.keys(places), 'docket-paper', 'resolution-letter'].sort(),
+    [...Object.keys(places), 'docket-paper', 'resolution-letter', ...ofTheCounter].sort(),
     'each kind of paper that goes out is read here',
   )
   const chief = await signedIn(parts, nobody, 'chief-auditor')

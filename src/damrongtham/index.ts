@@ -2,6 +2,7 @@
 import {canSome} from '../platform/access/ability.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
+import {counter} from './counter/counter.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {deskAddress, matterSubject} from './matter/matter.ts'
 import {layouts} from './outside/outside.store.ts'
@@ -17,8 +18,9 @@ export const damrongtham: Slice = {
     },
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
-  records: {...matterRecords, ...layouts.record},
+  records: {...matterRecords, ...layouts.record, ...counter.records},
   listeners: [
+    ...counter.listeners,
     {hears: [matterSubject], listen: later(async () => (await import('./report/standing.store.ts')).keepStandings)},
   ],
   tables: {outside: later(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
@@ -26,5 +28,9 @@ export const damrongtham: Slice = {
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
       ? (await import('./report/agencies.page.ts')).riskPanels(parts, caller, of, lang)
       : [],
+  judged: [...counter.judged],
+  offers: counter.offers,
+  tasks: counter.tasks,
+  sends: counter.sends,
   demo: async (parts) => (await import('./demo.ts')).demo(parts),
 }

@@ -1,4 +1,5 @@
 import type {DefinePages} from '../platform/slice.ts'
+import {consumerRoutes} from './consumer/consumer.routes.ts'
 import {deskRoutes} from './desk/desk.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
 import {hidingRoutes} from './hiding/hiding.routes.ts'
@@ -6,6 +7,7 @@ import {joiningRoutes} from './joining/joining.routes.ts'
 import {listRoutes} from './list/list.routes.ts'
 import {matterRoutes} from './matter/matter.routes.ts'
 import {outsideRoutes} from './outside/outside.routes.ts'
+import {permissionRoutes} from './permission/permission.routes.ts'
 import {petitionerRoutes} from './petitioner/petitioner.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 
@@ -19,4 +21,6 @@ export const routes: DefinePages = (router, parts) => {
   reportRoutes(router, parts)
   outsideRoutes(router, parts)
   matterRoutes(router, parts)
+  consumerRoutes(router, parts)
+  permissionRoutes(router, parts)
 }

@@ -1,4 +1,6 @@
 // What stands on the page of a matter beside its text and notes, in this order.
+
+import {consumerSection} from './consumer/consumer.page.ts'
 import {petitionerSection, relatedSection} from './desk/desk.sections.ts'
 import type {Section} from './matter/section.ts'
 import {outsideSection} from './outside/outside.page.ts'
@@ -10,6 +12,7 @@ export const sections: Section[] = [
   // sorting and telling
   // service link
   // consumers
+  consumerSection,
   // in the field
   // other systems
   outsideSection,

@@ -34,6 +34,23 @@ export const centreAddresses: Record<string, May> = {
   // service link
 
   // consumers and permissions
+  'GET /damrongtham/matters/:id/consumer/papers/:paper': keeps,
+  'GET /damrongtham/matters/:id/consumer/:step': keeps,
+  'POST /damrongtham/matters/:id/consumer/:step': keeps,
+  'GET /damrongtham/permissions/manuals/new': keeps,
+  'POST /damrongtham/permissions/manuals/new': keeps,
+  'GET /damrongtham/permissions/manuals/:id/edition': keeps,
+  'POST /damrongtham/permissions/manuals/:id/edition': keeps,
+  'GET /damrongtham/permissions/manuals/:id/request': keeps,
+  'POST /damrongtham/permissions/manuals/:id/request': keeps,
+  'GET /damrongtham/permissions/requests/:id/:step': keeps,
+  'POST /damrongtham/permissions/requests/:id/:step': keeps,
+  'POST /damrongtham/permissions/manuals/:id/withdrawal': keeps,
+  'GET /damrongtham/permissions': reads,
+  'GET /damrongtham/permissions/manuals': reads,
+  'GET /damrongtham/permissions/manuals/:id': reads,
+  'GET /damrongtham/permissions/requests/:id': reads,
+  'GET /damrongtham/permissions/requests/:id/papers/:paper': reads,
 
   // in the field
 

@@ -5,7 +5,7 @@ const keeps: May = ['secretary']
 const follows: May = ['secretary']
 
 /** Those who keep records that can be offered to a committee. */
-const offers: May = ['chief-auditor', 'auditor', 'auditor-2', 'hr-head', 'hr-officer']
+const offers: May = ['chief-auditor', 'auditor', 'auditor-2', 'hr-head', 'hr-officer', 'centre-head', 'centre-officer']
 
 const draftsOrders: May = ['hr-head', 'hr-officer']
 

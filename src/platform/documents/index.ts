@@ -5,7 +5,7 @@ import type {Slice} from '../slice.ts'
 export {unkeptIn} from './issued.store.ts'
 export {type Drawn, keepIssued, type Named, type PaperForm, showIssued} from './issued.ts'
 export {type Note, type PaperPage, showDocument, wordType} from './show-document.ts'
-export {withheld} from './withheld.ts'
+export {filledIn, withheld} from './withheld.ts'
 
 export const documents: Slice = {
   name: 'documents',

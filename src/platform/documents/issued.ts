@@ -11,10 +11,10 @@ import type {Parts} from '../slice.ts'
 import type {Day} from '../thai/day.ts'
 import type {Work} from '../work.ts'
 import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
-import {readSheet, write} from './sheet-html.ts'
+import {readSheet, write, written} from './sheet-html.ts'
 import {type Note, noFrame, type PaperPage, sendPaper, showDocument} from './show-document.ts'
 import type {IssuedPaperTable} from './tables.ts'
-import {modelReadBy, readBy} from './withheld.ts'
+import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
 /** Somebody or some unit that a paper names; `kind` is its subject's name in abilities. */
 export type Named = {kind: string; id: string; name: string}
@@ -68,6 +68,7 @@ export async function keepIssued(work: Work, parts: Parts, form: PaperForm, subj
 type Asked = {
   /** What is withheld from readers who may not read it. */
   may?: (what: string) => boolean
+  fill?: Fill
   /** The record is being changed for a further edition, which is shown unless an earlier one is asked for. */
   drafting?: boolean
   /** What happened since to what the paper is about. */
@@ -85,22 +86,23 @@ export async function showIssued(
   parts: Parts,
   form: PaperForm,
   subjectId: string,
-  {may = () => true, drafting = false, since = [], back}: Asked = {},
+  {may = () => true, fill = {}, drafting = false, since = [], back}: Asked = {},
 ): Promise<void> {
   const editions = await editionsOf(parts.db, form.name, subjectId)
+  const shown = (model: PaperPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)
   const asked = Number(queryOf(ctx).edition)
   const edition = editions.find((each) => each.edition === asked) ?? (drafting ? undefined : editions.at(-1))
   if (!edition) {
     const drawn = await form.draw(parts, parts.db, subjectId)
     if (!drawn) throw notFound()
-    return showDocument(ctx, parts, form.view, modelReadBy({...drawn.model, ...(back && {back})}, may))
+    return showDocument(ctx, parts, form.view, shown(drawn.model))
   }
   const row = await editionOf(parts.db, form.name, subjectId, edition.edition)
-  const model = modelReadBy({...(JSON.parse(row.model) as PaperPage), ...(back && {back})}, may)
+  const model = shown(JSON.parse(row.model))
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, parts, form.view, model)
   const t = wordsFor(ctx)
   const notes = [...since, ...(await changedSince(parts, row, t)), ...editionNotes(ctx.path, row, editions, t)]
-  await sendPaper(ctx, parts, 'issued', model, {notes, main: readSheet(readBy(row.sheet, may))})
+  await sendPaper(ctx, parts, 'issued', model, {notes, main: readSheet(readBy(filled(row.sheet, fill, written), may))})
 }
 
 /** Who is called otherwise by now. */

@@ -21,7 +21,7 @@ const escaped = new Map(Object.entries(escapes).map(([one, other]) => [other, on
 const meant = (text: string): string =>
   text.replace(/&[^;\s]*;?/g, (found) => escapes[found] ?? refuse(`${found}, which no template writes`))
 
-const written = (text: string): string => text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
+export const written = (text: string): string => text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
 
 /** The paper within a page. @throws Error when the HTML is not well-formed or uses anything that is not allowed */
 export function readSheet(page: string): PaperElement {

@@ -28,7 +28,7 @@ export function formPage(
   fields: readonly FieldDefinition[],
   given: Given,
   t: Translate,
-  values: Given['values'] = {},
+  values: FormValues | null = {},
 ) {
   const {title, above, lead, verb, action, back, version, hidden = [], grave} = place
   const others = meanwhile(version, fields, given, values ?? {}, t)

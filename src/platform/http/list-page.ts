@@ -18,7 +18,7 @@ type Place = {
   empty: {why: string; todo: string | null; action: {label: string; href: string} | null}
 }
 
-const nothing = {lead: null, add: null, addLabel: null, tabs: null, tabsLabel: null, next: null}
+const nothing = {lead: null, add: null, addLabel: null, tabs: null, tabsLabel: null, next: null, pager: null}
 
 /** `head` is the message key over the names. Items keep their own fields, for programs. */
 export const listPage = <P extends Place, Item extends Named>(

@@ -14,6 +14,7 @@ export const authorities = [
   'data-protection',
   'internal-auditors',
   'anti-corruption',
+  'consumer-protection',
 ] as const
 /** How certain it is what the law says. `recalled` and `doubtful` are shown wherever the result appears. */
 export const certainties = ['confirmed', 'confirmed-sister', 'recalled', 'doubtful'] as const

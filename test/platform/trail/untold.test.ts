@@ -28,6 +28,7 @@ const untold: Reasons = {
     'committeeMember.office',
   'is saved while somebody types; the event of the minutes tells it': 'agendaItem.discussion',
   'is for the person and his assessor; the result is told': 'appraisalItem.selfScore appraisalShare.selfComment',
+  'is encrypted': 'permissionRequest.contactSealed',
   'is known when the last piece of a new file is written': 'file.sha256',
   'would tell the whole committee whom a secret matter concerns': 'agendaOffer.concerned',
   'is about a file that is deleted after some days': 'import.*',
@@ -43,6 +44,8 @@ const untoldAtFirst: Reasons = {
   'is told in another unit': 'auditorTraining.minutes workHours.minutes indicatorResult.value',
   'is told by its length, as it may be many pages':
     'auditCharter.text longTermAuditPlan.strategy engagementReport.summary',
+  'is told by its length, as it goes out of sight with its matter':
+    'consumerDispute.firmAddress consumerDispute.damage consumerDispute.wish consumerDispute.evidence',
   'is how a file was read; the file and the hash of its rows are told': 'ledger.fields ledger.sheets',
   'would let a guessed letter or code be tried': 'complainant.letterHash complainant.receiptHash',
   'would tell who came to the Damrongtham centre': 'petitioner.*',

@@ -1,0 +1,43 @@
+// The numbers of the law on consumers and permissions, by plain names, and what falls due by them.
+import {numbersInForce} from '../../compliance/index.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import type {Translate} from '../../platform/messages/index.ts'
+import type {Parts, Task} from '../../platform/slice.ts'
+import {type Day, endOfTime} from '../../platform/thai/day.ts'
+
+const numbers = {
+  evidenceDays: {rule: 'consumer-protection/consumer-told-four-things', name: 'evidenceDays'},
+  mediationDays: {rule: 'consumer-protection/mediation-in-90-days', name: 'days'},
+  mostMeetings: {rule: 'consumer-protection/mediation-in-90-days', name: 'mostMeetings'},
+  referralDays: {rule: 'consumer-protection/unsettled-referred-in-30-days', name: 'days'},
+  tellDays: {rule: 'public-sector-development/permission-in-time', name: 'days'},
+  explainDays: {rule: 'public-sector-development/permission-delay-explained', name: 'days'},
+} as const
+
+export type Law = (name: keyof typeof numbers, day: Day) => number
+
+export async function lawOf(parts: Pick<Parts, 'slices'>, db: Reader): Promise<Law> {
+  const inForce = await numbersInForce(parts, db)
+  return (name, day) => {
+    const number = inForce(numbers[name], day)
+    if (number === null) throw new Error(`no rule has the number ${name}`)
+    return number
+  }
+}
+
+/** Something to do; `what` is a message key. */
+export type Due = {what: string; dueOn: Day | null}
+
+/** For the partial `callout`. */
+export function dueCallout(dues: readonly Due[], today: Day, t: Translate) {
+  const dated = dues.flatMap(({what, dueOn}) => (dueOn ? [{what: t(what), day: dueOn}] : []))
+  if (dated.length === 0) return null
+  const items = dated.map((due) => ({text: t(due.day < today ? 'counter.wasDue' : 'counter.due', due), href: null}))
+  return {tone: dated.some(({day}) => day < today) ? 'danger' : 'attention', title: null, text: null, items}
+}
+
+const mostTasks = 30
+
+/** The others stand in the lists. */
+export const firstTasks = (tasks: readonly Task[]): Task[] =>
+  tasks.toSorted((one, other) => (one.dueOn ?? endOfTime).localeCompare(other.dueOn ?? endOfTime)).slice(0, mostTasks)

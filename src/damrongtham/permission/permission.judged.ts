@@ -1,0 +1,44 @@
+import type {Subject} from '../../platform/rules/subject.ts'
+import type {JudgedSubject} from '../../platform/slice.ts'
+import {matterNumber} from '../matter/matter.ts'
+import {delaysOf, requestsJudged} from './permission.store.ts'
+import {requestAddress, requestSubject} from './permission.ts'
+
+const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
+
+const subject: Subject = {
+  name: 'permission-request',
+  label: {th: 'คำขออนุญาต', en: 'request for a permission'},
+  facts: {
+    completeOn: day('วันที่เอกสารครบถ้วน', 'day it was complete'),
+    dueByManualOn: {...day('วันครบกำหนดตามคู่มือ', 'last day by the manual'), plan: true},
+    decidedOn: day('วันที่พิจารณาแล้วเสร็จ', 'day of the decision'),
+    toldOn: day('วันที่แจ้งผล', 'day the applicant was told'),
+    lastExplainedOn: day('วันที่แจ้งเหตุแห่งความล่าช้าครั้งล่าสุด', 'day the delay was last explained'),
+  },
+}
+
+export const judgedRequest: JudgedSubject = {
+  subject,
+  record: requestSubject,
+  keeper: 'centre-head',
+  async facts({db}, which, on = null) {
+    const rows = await requestsJudged(db, which)
+    const given = await delaysOf(
+      db,
+      rows.map(({id}) => id),
+    )
+    const last = new Map(
+      given.filter(({explainedOn}) => on === null || explainedOn <= on).map((row) => [row.requestId, row.explainedOn]),
+    )
+    return rows
+      .filter(({receivedOn}) => on === null || receivedOn <= on)
+      .map(({id, unitId, completeOn, dueOn, decidedOn, toldOn, ...row}) => ({
+        id,
+        unitId,
+        label: `คำขอที่ ${matterNumber(row)}`,
+        facts: {completeOn, dueByManualOn: dueOn, decidedOn, toldOn, lastExplainedOn: last.get(id) ?? null},
+      }))
+  },
+  mend: requestAddress,
+}
