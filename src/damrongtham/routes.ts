@@ -4,6 +4,7 @@ import {deskRoutes} from './desk/desk.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
 import {hidingRoutes} from './hiding/hiding.routes.ts'
 import {joiningRoutes} from './joining/joining.routes.ts'
+import {linkRoutes} from './link/link.routes.ts'
 import {listRoutes} from './list/list.routes.ts'
 import {matterRoutes} from './matter/matter.routes.ts'
 import {outsideRoutes} from './outside/outside.routes.ts'
@@ -23,4 +24,5 @@ export const routes: DefinePages = (router, parts) => {
   matterRoutes(router, parts)
   consumerRoutes(router, parts)
   permissionRoutes(router, parts)
+  linkRoutes(router, parts)
 }

@@ -2,6 +2,7 @@
 
 import {consumerSection} from './consumer/consumer.page.ts'
 import {petitionerSection, relatedSection} from './desk/desk.sections.ts'
+import {linkSection} from './link/link.section.ts'
 import type {Section} from './matter/section.ts'
 import {outsideSection} from './outside/outside.page.ts'
 
@@ -11,6 +12,7 @@ export const sections: Section[] = [
   relatedSection,
   // sorting and telling
   // service link
+  linkSection,
   // consumers
   consumerSection,
   // in the field

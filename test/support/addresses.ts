@@ -228,7 +228,7 @@ export const addresses: Record<string, May> = {
   'GET /links/:token': 'public',
   'POST /links/:token': 'public',
   'GET /decisions': 'everybody',
-  'GET /decisions/paper': ['front-office', 'hr-head', 'hr-officer'],
+  'GET /decisions/paper': ['front-office', 'hr-head', 'hr-officer', 'centre-head', 'centre-officer'],
   'GET /decisions/proposed': 'everybody',
   'GET /decisions/signed': 'everybody',
   'POST /decisions/signatures': 'everybody',

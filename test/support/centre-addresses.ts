@@ -3,6 +3,12 @@ import type {May} from './addresses.ts'
 const keeps: May = ['centre-head', 'centre-officer']
 const reads: May = [...keeps, 'governor', 'deputy-governor', 'head-of-office']
 
+const answers: May = ['district-contact', 'unit-head']
+const linkForms = (of: string, names: string[], may: May) =>
+  Object.fromEntries(
+    names.flatMap((name) => ['GET', 'POST'].map((method) => [`${method} /damrongtham/${of}/:id/${name}`, may])),
+  )
+
 export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/matters/:id': reads,
 
@@ -32,6 +38,14 @@ export const centreAddresses: Record<string, May> = {
   // sorting and telling
 
   // service link
+  'GET /damrongtham/links': [...reads, ...answers],
+  'GET /damrongtham/links/:id': [...reads, ...answers],
+  'GET /damrongtham/links/:id/print': [...reads, ...answers],
+  'GET /damrongtham/links/:id/reminders/:nth': [...reads, ...answers],
+  ...linkForms('matters', ['links/new'], keeps),
+  ...linkForms('links', ['receipt', 'progress', 'answer', 'not-ours'], [...keeps, ...answers]),
+  ...linkForms('links', ['correct', 'on', 'accepted', 'more', 'ended', 'revealed'], keeps),
+  ...linkForms('links', ['disclosed'], ['centre-head']),
 
   // consumers and permissions
   'GET /damrongtham/matters/:id/consumer/papers/:paper': keeps,

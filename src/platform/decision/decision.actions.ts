@@ -164,6 +164,15 @@ export async function withdrawReturned(work: Work, subject: string, subjectId: s
   work.record(told('withdrawn', latest))
 }
 
+/** The same for a record that is given up or rewritten while its paper may still be on its way. */
+export async function withdrawPaper(work: Work, subject: string, subjectId: string): Promise<void> {
+  const open = await openDecision(work.db, subject, subjectId)
+  const decision = open && (await lockedDecision(work.db, open.id))
+  if (decision?.state !== 'open') return withdrawReturned(work, subject, subjectId)
+  await close(work, decision, 'recalled', work.today)
+  work.record(told('recalled', decision))
+}
+
 /** Notes that somebody has opened the paper; only then may he sign it together with others. */
 export async function noteReading(work: Work, decision: DecisionTable): Promise<void> {
   if (work.actor.accountId === null) return

@@ -67,6 +67,10 @@ export const stepsOf = (db: Reader, decisionId: string): Promise<DecisionStepTab
     .orderBy('place')
     .execute()
 
+/** What was said with the latest signature. */
+export const lastWords = async (db: Reader, decisionId: string): Promise<string | null> =>
+  (await stepsOf(db, decisionId)).findLast(({state}) => state === 'done')?.words ?? null
+
 /** The paper of this record that is still open, if any. */
 export const openDecision = (db: Reader, subject: string, subjectId: string): Promise<DecisionTable | undefined> =>
   db

@@ -7,9 +7,9 @@ import {listAddress} from './inbox.page.ts'
 import {countOnTheirWay, countReturned, countWaiting} from './inbox.store.ts'
 import {records} from './records.ts'
 
-export {propose, recordOnPaper, sign, withdrawReturned} from './decision.actions.ts'
+export {propose, recordOnPaper, sign, withdrawPaper, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
-export {decisionsOf, knownDecision, openDecision, unkeptDecided} from './decision.store.ts'
+export {decisionsOf, knownDecision, lastWords, openDecision, unkeptDecided} from './decision.store.ts'
 export {contentOf, decisionAddress, paperKinds, proposal, wentOut} from './decision.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {

@@ -18,6 +18,7 @@ export const nightly = [
   'performance.follow-officials',
   'integrity.guard',
   'integrity.follow-members',
+  'damrongtham.remind',
   'compliance.check-all',
   'backup.make',
 ]

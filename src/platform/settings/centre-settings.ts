@@ -42,6 +42,21 @@ export const centreSettings = {
   },
   'centre.outsideSystems': {kind: 'list', default: ['1567', 'e-CMIS'] as string[], max: 60},
   'centre.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
+  'centre.letterPrefix': {kind: 'text', default: 'มห 0017.1', max: 40},
+  // the seven kinds of body that the governor cannot order (DT-04), by words in their names
+  'centre.askedOnly': {
+    kind: 'list',
+    default: [
+      'ราชการในพระองค์, สำนักพระราชวัง, องคมนตรี, ถวายความปลอดภัย',
+      'ทหาร, กองทัพ, กองพัน, กองพล, กองกำลัง, กลาโหม, สัสดี, นรข.',
+      'ศาลจังหวัด, ศาลแขวง, ศาลเยาวชน, ศาลแรงงาน, ศาลแพ่ง, ศาลอาญา, ศาลอุทธรณ์, ศาลฎีกา, ศาลยุติธรรม, ศาลปกครอง, ศาลรัฐธรรมนูญ',
+      'อัยการ',
+      'ตรวจเงินแผ่นดิน, สตง.',
+      'การเลือกตั้ง, กกต.',
+      'ป.ป.ช., ปราบปรามการทุจริตแห่งชาติ',
+    ] as string[],
+    max: 400,
+  },
   'centre.places': {
     kind: 'list',
     default: [

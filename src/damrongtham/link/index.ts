@@ -1,0 +1,24 @@
+// What Service Link adds to the slice.
+import {later} from '../../platform/later.ts'
+import type {PanelsFor} from '../../platform/slice.ts'
+import type {Listener} from '../../platform/work.ts'
+import {matterSubject} from '../matter/matter.ts'
+import {linkPaper, linkSubject} from './link.ts'
+
+export {judgedLink} from './judged.ts'
+export {linkRecords} from './link.store.ts'
+export {linkNav, linkTasks, linkTiles} from './my-work.ts'
+
+export const linkJobs = {'damrongtham.remind': later(async () => (await import('./remind.ts')).remindNightly)}
+
+export const linkListeners: Listener[] = [
+  {hears: [matterSubject], listen: later(async () => (await import('./follow.ts')).followMatters)},
+  {hears: ['Unit'], listen: later(async () => (await import('./follow.ts')).followAgencies)},
+]
+
+export const linkPapers = {[linkPaper]: async () => (await import('./letter.paper.ts')).proposedLetter}
+
+export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
+
+export const linkPanels: PanelsFor = async (parts, caller, of, lang) =>
+  of.subject === linkSubject ? (await import('./link.section.ts')).letterPanel(parts, caller, of, lang) : []

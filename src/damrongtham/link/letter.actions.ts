@@ -1,0 +1,140 @@
+import {lockProvince} from '../../personnel/index.ts'
+import {type Ended, officeNames, postOf, propose, withdrawPaper} from '../../platform/decision/index.ts'
+import {conflict, invalid, type Problem, Refusal} from '../../platform/refusal.ts'
+import {readSetting} from '../../platform/settings/index.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {buddhistOffset, type Day, yearOf} from '../../platform/thai/day.ts'
+import {assertUnchanged} from '../../platform/with-events.ts'
+import type {Work} from '../../platform/work.ts'
+import {matters, petitionerOf} from '../matter/matter.store.ts'
+import {identityOf} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {linkClock} from './clock.ts'
+import {followAgencies} from './follow.ts'
+import {enter, lockLink, restand} from './held.ts'
+import {type Agency, agenciesOf, bodyOf, givesAway, isExempt, type Letter} from './letter.ts'
+import {links, linksOf, nextNumber, originOf} from './link.store.ts'
+import {isDraft, isLive, isSameBody, isSendable, linkPaper, linkSubject, mayBeNamed} from './link.ts'
+import type {LinkTable} from './tables.ts'
+
+type Place = {origin: MatterTable; others: LinkTable[]}
+
+/** What is wrong with a letter beside what its schema finds, and the body that it goes to. */
+export async function examine(
+  {db, today}: Pick<Work, 'db' | 'today'>,
+  {keys}: Pick<Parts, 'keys'>,
+  {origin, others}: Place,
+  given: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed'>,
+) {
+  const {agency, body, problems} = bodyOf(await agenciesOf(db, origin.unitId, today), given)
+  const wrong = (field: string, key: string): Problem[] => [{field, message: {key: `link.problem.${key}`}}]
+  const isPerson = origin.petitionerKind === 'person' || origin.petitionerKind === 'secret'
+  const identity = isPerson ? identityOf(keys, await petitionerOf(db, origin.id)) : null
+  const named = (['title', 'what', 'spot'] as const).filter(
+    (name) => identity && givesAway(given[name] ?? '', identity),
+  )
+  const isTwice = body !== null && others.some((other) => isLive(other) && isSameBody(other, body))
+  problems.push(
+    ...(body === null && given.agencyId === null ? wrong('agencyId', 'nobody') : []),
+    ...(isTwice ? wrong(given.agencyId === null ? 'outside' : 'agencyId', 'twice') : []),
+    ...named.flatMap((name) => wrong(name, 'named')),
+    ...(given.needed !== null && !mayBeNamed(origin) ? wrong('needed', 'secret') : []),
+  )
+  return {agency, body, problems}
+}
+
+async function headOf(work: Work, parts: Parts, agency: Agency): Promise<string> {
+  const district = agency.kind === 'district-office' ? /อำเภอ.+$/.exec(agency.name)?.[0] : undefined
+  return district ? `นาย${district}` : postOf('unit-head', await officeNames(parts, work.db, agency.id))
+}
+
+/** @throws Refusal invalid; forbidden: only the head of the centre may name an informant who did not agree */
+async function written(work: Work, parts: Parts, place: Place, given: Letter, was?: LinkTable) {
+  const {origin} = place
+  if (given.needed !== null) work.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
+  const {agency, body, problems} = await examine(work, parts, place, given)
+  if (!body || problems.length > 0) throw invalid(problems)
+  const isSame = was !== undefined && isSameBody(was, body)
+  const typed = was && !isSame && given.addressee === was.addressee ? null : given.addressee
+  const addressee = typed ?? (agency ? await headOf(work, parts, agency) : body.agencyName)
+  const exempt = isExempt(await readSetting(work.db, 'centre.askedOnly', work.today), `${body.agencyName} ${addressee}`)
+  const isNeeded = given.needed !== null || (isSame && was.informant === 'needed')
+  const informant = !mayBeNamed(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'
+  const {title, what, spot, soFar} = given
+  const wording = {exempt: Number(exempt), asked: Number(exempt || given.asked)}
+  return {...body, addressee, ...wording, title, what, spot, soFar, informant, state: 'proposed'} as const
+}
+
+async function submit(work: Work, parts: Parts, id: string, needed: string | null): Promise<string> {
+  const link = await links.locked(work, id, null)
+  if (needed !== null && link.informant === 'needed') await enter(work, link, {kind: 'disclosed', words: needed})
+  await propose(work, parts, {matter: linkPaper, subjectId: id, route: null, note: null}).catch((error) => {
+    // the form has no field for the route
+    throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
+  })
+  await restand(work, link.matterId)
+  return id
+}
+
+const fresh = {past: 0, hidden: 0, reminders: 0}
+
+/** Writes a letter and puts it before the Chief of the Provincial Office. @returns the id of the link */
+export async function proposeLetter(work: Work, parts: Parts, matterId: string, given: Letter): Promise<string> {
+  const origin = await matters.held(work, matterId, 'keep', null)
+  if (!isSendable(origin)) throw conflict('link.problem.notSendable')
+  const others = await linksOf(work.db, matterId)
+  const letter = await written(work, parts, {origin, others}, given)
+  const isFirst = others.every(({sentOn}) => sentOn === null)
+  const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : work.today}
+  return submit(work, parts, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+}
+
+async function heldFor(work: Work, id: string, version: number, when: (link: LinkTable) => boolean) {
+  const {link} = await lockLink(work, id)
+  work.require('keep', linkSubject, link)
+  if (!when(link)) throw conflict('link.problem.overtaken')
+  assertUnchanged(link, version)
+  const others = (await linksOf(work.db, link.matterId)).filter((other) => other.id !== id)
+  return {link, origin: await originOf(work.db, link), others}
+}
+
+/** Corrects a letter that is not signed yet, and submits it anew. */
+export async function correctLetter(work: Work, parts: Parts, id: string, version: number, given: Letter) {
+  const {link, ...place} = await heldFor(work, id, version, isDraft)
+  const letter = await written(work, parts, place, given, link)
+  if (link.state === 'proposed') await withdrawPaper(work, linkSubject, id)
+  await links.change(work, link, letter, 'corrected')
+  return submit(work, parts, id, given.needed)
+}
+
+/** Sends what an agency gave back to the right one. @returns the id of the new link */
+export async function passOn(work: Work, parts: Parts, id: string, version: number, given: Letter): Promise<string> {
+  const {link, origin, others} = await heldFor(work, id, version, ({state}) => state === 'not-ours')
+  const letter = await written(work, parts, {origin, others: [...others, link]}, given)
+  await links.change(work, link, {state: 'passed-on'}, 'passed-on')
+  const {unitId, matterId, originId, lastNewsOn} = link
+  const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? work.today}
+  return submit(work, parts, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+}
+
+/** A letter gets its number when it is signed, so that none is lost to a draft. */
+async function numbered(work: Work, {unitId}: LinkTable, on: Day) {
+  await lockProvince(work.db, unitId)
+  const year = yearOf(on) + buddhistOffset
+  const number = await nextNumber(work.db, unitId, year)
+  return {year, number, letter: `${await readSetting(work.db, 'centre.letterPrefix', work.today)} (ศดธ.)/${number}`}
+}
+
+/** What follows from the decision on a letter. */
+export async function letterEnded(work: Work, id: string, {state, on, signature}: Ended, parts: Parts): Promise<void> {
+  const {link} = await lockLink(work, id)
+  if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
+  if (state !== 'approved') return links.change(work, link, {state: 'returned'}, 'returned')
+  const clock = await linkClock(parts, work.db)
+  const countsFrom = clock.deemedOn(on)
+  const days = {sentOn: on, lastNewsOn: on, countsFrom, dueOn: clock.dueAfter(countsFrom)}
+  const signed = {...(await numbered(work, link, on)), signature: JSON.stringify(signature)}
+  await links.change(work, link, {state: 'sent', ...signed, ...days}, 'sent')
+  await restand(work, link.matterId)
+  await followAgencies(work)
+}

@@ -1,0 +1,104 @@
+// The Service Link letter, the memorandum under which it goes up for signature, and the letter of a reminder.
+import {hash} from 'node:crypto'
+import type {Reader} from '../../platform/db/database.ts'
+import {officeNames, type PaperKind, postOf} from '../../platform/decision/index.ts'
+import {type PaperForm, withheld} from '../../platform/documents/index.ts'
+import {translator} from '../../platform/messages/index.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import {bangkokDay, bangkokMinute, type Day} from '../../platform/thai/day.ts'
+import {matterNumber} from '../matter/matter.ts'
+import {linkClock} from './clock.ts'
+import {letterEnded} from './letter.actions.ts'
+import {linkById, originOf} from './link.store.ts'
+import {linkAddress, linkPaper, linkSubject, namesInformant} from './link.ts'
+import type {EntryTable, LinkTable} from './tables.ts'
+
+const thai = translator('th')
+const longDay = (day: Day) => formatDay(day, 'th', 'long')
+
+export const informantParts = ['name', 'address', 'phone', 'email'] as const
+
+async function frameOf(parts: Parts, db: Reader, link: LinkTable, signed: string | null) {
+  const names = await officeNames(parts, db, link.unitId)
+  const lines: string[] = signed ? JSON.parse(signed) : [`(${' '.repeat(46)})`, postOf('head-of-office', names)]
+  return {
+    crumbs: [],
+    back: linkAddress(link.id),
+    office: names.office,
+    province: names.office.replace(/^สำนักงาน/, ''),
+    to: link.addressee,
+    asked: link.asked === 1,
+    signature: [...lines.slice(0, -1), `${lines.at(-1)} ปฏิบัติราชการแทน`, postOf('governor', names)],
+  }
+}
+
+export const letterForm: PaperForm = {
+  name: linkPaper,
+  view: 'damrongtham/link/letter',
+  async draw(parts, db, id) {
+    const link = await linkById(db, id)
+    if (!link) return null
+    const origin = await originOf(db, link)
+    const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
+    const hour = isSameDay ? ` เวลา ${bangkokMinute(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
+    const model = {
+      ...(await frameOf(parts, db, link, link.signature)),
+      title: link.title,
+      letter: link.letter,
+      date: link.sentOn && longDay(link.sentOn),
+      reference: matterNumber(origin),
+      received: longDay(origin.receivedOn) + hour,
+      spot: link.spot,
+      what: link.what.split(/\n+/),
+      soFar: thai(`link.soFar.${link.soFar}`),
+      // the paper keeps only the places for them
+      informant: namesInformant(link, origin)
+        ? informantParts.map((at) => ({label: thai(`link.of.${at}`), value: withheld(at, '')}))
+        : null,
+      days: (await linkClock(parts, db)).days(link.sentOn ?? parts.clock.today()),
+      draft: link.sentOn === null ? markOf(link) : null,
+    }
+    return {model, named: []}
+  },
+  unkept: async () => [],
+}
+
+export const reminderSheet = async (parts: Parts, link: LinkTable, {nth, onDay, dueOn}: EntryTable) => ({
+  ...(await frameOf(parts, parts.db, link, null)),
+  title: `${link.asked ? 'ขอทราบผลการดำเนินการ' : 'เร่งรัดการรายงานผล'} (ครั้งที่ ${nth})`,
+  date: longDay(onDay),
+  about: link.title,
+  refers: `ที่ ${link.letter} ลงวันที่ ${longDay(link.sentOn ?? onDay)}`,
+  due: longDay(dueOn ?? onDay),
+})
+
+/** Tells one wording of a letter from another. */
+const markOf = ({addressee, asked, title, what, spot, soFar, informant}: LinkTable): string =>
+  hash('sha256', JSON.stringify([addressee, asked, title, what, spot, soFar, informant]))
+    .slice(0, 12)
+    .toUpperCase()
+
+/**
+ * A decision is kept for good and read by whoever took part, while a matter may be handed over. So the memorandum names
+ * the letter by its mark alone, and the letter stands beside it.
+ */
+export const proposedLetter: PaperKind = {
+  label: 'link.one',
+  subject: linkSubject,
+  routes: [{id: 'head-of-office', label: 'role.head-of-office', steps: [{office: 'head-of-office', kind: 'decision'}]}],
+  href: linkAddress,
+  async draw(db, id) {
+    const link = await linkById(db, id)
+    if (!link) return null
+    const title = `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${matterNumber(await originOf(db, link))}`
+    const document = {
+      opening: `ศูนย์ดำรงธรรมจังหวัดได้จัดทำ${title} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง ${markOf(link)})`,
+      blocks: [],
+      closing: 'จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในหนังสือแทนผู้ว่าราชการจังหวัด',
+    }
+    return {unitId: link.unitId, unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด', title, amount: null, document}
+  },
+  printed: letterForm,
+  ended: letterEnded,
+}

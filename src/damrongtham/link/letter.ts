@@ -1,0 +1,75 @@
+// What the officer writes in a letter, and to whom it can go.
+import {z} from 'zod'
+import {directoryOn} from '../../personnel/index.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {choice, flag, optionalText, requiredText} from '../../platform/http/fields.ts'
+import type {FieldDefinition} from '../../platform/http/form.ts'
+import type {Problem} from '../../platform/refusal.ts'
+import type {Day} from '../../platform/thai/day.ts'
+import {arabicDigits} from '../../platform/thai/digits.ts'
+import {bareName} from '../../platform/thai/same-name.ts'
+import {searchText} from '../../platform/thai/search-key.ts'
+import type {Identity} from '../matter/petitioner.ts'
+
+export const soFars = ['not-yet', 'told', 'advised'] as const
+export const mostWords = 20_000
+
+export const bodyInput = {agencyId: optionalText(26), outside: optionalText(200)}
+
+export const letterInput = z.object({
+  ...bodyInput,
+  addressee: optionalText(240),
+  asked: flag(),
+  title: requiredText(240),
+  what: requiredText(mostWords),
+  spot: optionalText(500),
+  soFar: choice(soFars),
+  needed: optionalText(2000),
+})
+export type Letter = z.output<typeof letterInput>
+
+export const agencyKinds = ['provincial-office', 'agency', 'district-office']
+
+export const agenciesOf = async (db: Reader, provinceId: string, today: Day) =>
+  [...(await directoryOn(db)).values()].filter(
+    (unit) =>
+      unit.provinceId === provinceId &&
+      agencyKinds.includes(unit.kind) &&
+      (unit.closedOn === null || unit.closedOn > today),
+  )
+export type Agency = Awaited<ReturnType<typeof agenciesOf>>[number]
+
+export const bodyFields = (agencies: readonly Agency[], words: string): FieldDefinition[] => [
+  {
+    name: 'agencyId',
+    kind: 'select',
+    label: `${words}.agencyId`,
+    options: agencies.map(({id, name}) => ({value: id, label: name})),
+  },
+  {name: 'outside', kind: 'text', label: 'link.form.outside', help: 'link.form.outsideHelp', max: 200, optional: true},
+]
+
+/** The chosen agency, or the body that was named; a name that stands in the register is that agency. */
+export function bodyOf(agencies: readonly Agency[], {agencyId, outside}: Pick<Letter, 'agencyId' | 'outside'>) {
+  const agency = agencies.find(({id, name}) => (agencyId === null ? name === outside : id === agencyId))
+  const problem = (field: string, key: string): Problem[] => [{field, message: {key}}]
+  const problems = [
+    ...(agencyId !== null && !agency ? problem('agencyId', 'link.problem.agencyGone') : []),
+    ...(agencyId !== null && outside !== null ? problem('outside', 'link.problem.both') : []),
+  ]
+  const agencyName = agency?.name ?? outside
+  return {agency, body: agencyName === null ? null : {agencyId: agency?.id ?? null, agencyName}, problems}
+}
+
+/** Each line of the setting is one kind of body: words that stand in such names, with commas between them. */
+export const isExempt = (kinds: readonly string[], name: string): boolean =>
+  kinds.flatMap((line) => line.split(',')).some((word) => word.trim() !== '' && name.includes(word.trim()))
+
+/** Shorter ones are words of everyday. */
+const shortest = 6
+const squeezed = (text: string) => searchText(arabicDigits(text)).replace(/[\s().-]/g, '')
+
+export const givesAway = (text: string, {name, phone, email}: Identity): boolean =>
+  [bareName(name ?? ''), phone ?? '', email ?? '']
+    .map(squeezed)
+    .some((mark) => mark.length >= shortest && squeezed(text).includes(mark))
