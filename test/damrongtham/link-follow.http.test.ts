@@ -191,3 +191,17 @@ test('the open letters of a merged agency reach its successor; those of a closed
   await moved.act(successor, 'answer', words)
   t.is((await other.write()).status, 422)
 })
+
+test('a third person who is hidden in a matter is hidden in its letters and answers', async (t) => {
+  const {parts, head, contact, land, sorted} = await linkOffice(t)
+  const matter = await sorted()
+  const what = 'นายสมพร กั้นทาง <b>'
+  const [sent, draft] = [await matter.sent({what}), await matter.proposed({what, agencyId: land})]
+  await sent.act(contact, 'answer', {words: 'นายสมพร รื้อรั้วแล้ว'})
+  t.is((await head.post(`${matter.address}/hiding`, {phrases: 'นายสมพร', reason: 'เจ้าตัวร้องขอ'})).status, 303)
+  t.regex((await contact.get(`${sent.address}/print`)).text, /\[ปกปิด\] กั้นทาง &lt;b&gt;/)
+  t.is((await draft.row()).state, 'returned')
+  const tables = ['link', 'linkEntry', 'issuedPaper', 'decision', 'eventPayload'] as const
+  const stored = await Promise.all(tables.map((table) => parts.db.selectFrom(table).selectAll().execute()))
+  t.notRegex(JSON.stringify(stored), /สมพร/)
+})

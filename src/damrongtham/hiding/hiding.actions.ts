@@ -9,6 +9,7 @@ import type {Problem} from '../../platform/refusal.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {joinedTo} from '../joining/joining.store.ts'
+import {hideInLinks, linkTexts} from '../link/hidden.ts'
 import {searchTextOf} from '../matter/matter.actions.ts'
 import {matters, notes, notesOf} from '../matter/matter.store.ts'
 import {matterSubject, noteSubject} from '../matter/matter.ts'
@@ -50,6 +51,7 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
     matter.spot ?? '',
     ...own.map(({words}) => words),
   ])
+  texts.push(...(await linkTexts(work.db, id)))
   const input = z.object({
     phrases: optionalText(longestPhrases),
     fileIds: choices((await filesIn(work.db, id)).map((file) => file.id)),
@@ -63,6 +65,7 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
   const hide = hiderOf(linesOf(given.phrases))
   const reason = hide(given.reason)
   for (const {matter, own} of all) await hideIn(work, matter, own, hide, reason)
+  await hideInLinks(work, id, hide)
   for (const fileId of new Set(given.fileIds)) await removeFile(work, fileId, reason)
 }
 

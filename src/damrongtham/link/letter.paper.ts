@@ -33,6 +33,10 @@ async function frameOf(parts: Parts, db: Reader, link: LinkTable, signed: string
   }
 }
 
+/**
+ * The kept paper has only places for the informant, who stays sealed, and for the officer's words, which stand in the link
+ * alone. There nothing changes them once it is signed, but the hiding of a third person's data.
+ */
 export const letterForm: PaperForm = {
   name: linkPaper,
   view: 'damrongtham/link/letter',
@@ -44,15 +48,14 @@ export const letterForm: PaperForm = {
     const hour = isSameDay ? ` เวลา ${bangkokMinute(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
     const model = {
       ...(await frameOf(parts, db, link, link.signature)),
-      title: link.title,
+      title: withheld('title', ''),
       letter: link.letter,
       date: link.sentOn && longDay(link.sentOn),
       reference: matterNumber(origin),
       received: longDay(origin.receivedOn) + hour,
-      spot: link.spot,
-      what: link.what.split(/\n+/),
+      spot: link.spot && withheld('spot', ''),
+      what: withheld('what', ''),
       soFar: thai(`link.soFar.${link.soFar}`),
-      // the paper keeps only the places for them
       informant: namesInformant(link, origin)
         ? informantParts.map((at) => ({label: thai(`link.of.${at}`), value: withheld(at, '')}))
         : null,

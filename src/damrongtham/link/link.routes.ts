@@ -105,7 +105,8 @@ async function showLetter(ctx: Ctx, parts: Parts): Promise<void> {
   const may = isRevealed || (await tellsAgency(ctx, parts, link, origin))
   const since = link.state === 'ended' ? [{text: wordsFor(ctx)('link.notice.ended'), href: null}] : []
   const identity = may ? identityOf(parts.keys, await petitionerOf(parts.db, origin.id)) : null
-  const fill = Object.fromEntries(identity ? informantParts.map((at) => [at, identity[at] ?? '-']) : [])
+  const informant = Object.fromEntries(identity ? informantParts.map((at) => [at, identity[at] ?? '-']) : [])
+  const fill = {...informant, title: link.title, what: link.what, spot: link.spot ?? ''}
   await showIssued(ctx, parts, letterForm, link.id, {may: () => false, fill, since})
 }
 

@@ -1,0 +1,27 @@
+// A third person's data is hidden in the letters of a matter and in their answers too.
+import {withdrawPaper} from '../../platform/decision/index.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {differs} from '../../platform/with-events.ts'
+import type {Work} from '../../platform/work.ts'
+import {entries, entriesOf, links, linksOf} from './link.store.ts'
+import {linkSubject} from './link.ts'
+
+export async function linkTexts(db: Reader, matterId: string): Promise<string[]> {
+  const texts: (string | null)[] = []
+  for (const {id, title, what, spot} of await linksOf(db, matterId))
+    texts.push(title, what, spot, ...(await entriesOf(db, [id])).map(({words}) => words))
+  return texts.filter((text) => text !== null)
+}
+
+/** Of a locked matter. A letter that awaits its signature is no longer what was submitted, and comes back. */
+export async function hideInLinks(work: Work, matterId: string, hide: (text: string) => string): Promise<void> {
+  for (const link of await linksOf(work.db, matterId)) {
+    const text = {title: hide(link.title).slice(0, 240), what: hide(link.what), spot: link.spot && hide(link.spot)}
+    const touched = (await entriesOf(work.db, [link.id])).filter(({words}) => words !== null && hide(words) !== words)
+    for (const entry of touched) await entries.update(work, entry, {words: hide(entry.words ?? '')})
+    if (touched.length === 0 && !differs(link, text)) continue
+    const comesBack = link.state === 'proposed' && differs(link, text)
+    if (comesBack) await withdrawPaper(work, linkSubject, link.id)
+    await links.change(work, link, {...text, ...(comesBack && {state: 'returned' as const})}, 'hidden')
+  }
+}
