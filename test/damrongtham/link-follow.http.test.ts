@@ -171,7 +171,7 @@ test('nothing of a letter shows once its matter is handed over to HR', async (t)
 })
 
 test('the open letters of a merged agency reach its successor; those of a closed one come back', async (t) => {
-  const {as, named, bySystem, district, land, sorted} = await linkOffice(t)
+  const {as, named, bySystem, district, land, night, sorted} = await linkOffice(t)
   const heir = named('ที่ทำการปกครองอำเภอดงหลวง').id
   const [one, other] = [await sorted(), await sorted()]
   const [moved, back] = [await one.sent(), await other.sent({agencyId: land})]
@@ -188,6 +188,8 @@ test('the open letters of a merged agency reach its successor; those of a closed
     ],
   )
   t.like(await back.page(), {next: [{name: 'on'}]})
+  await night('2027-02-14')
+  t.regex((await successor.get(`${moved.address}/reminders/1`)).text, /นายอำเภอดงหลวง/)
   await moved.act(successor, 'answer', words)
   t.is((await other.write()).status, 422)
 })

@@ -1,6 +1,7 @@
 // A third person's data is hidden in the letters of a matter and in their answers too.
-import {withdrawPaper} from '../../platform/decision/index.ts'
+
 import type {Reader} from '../../platform/db/database.ts'
+import {withdrawPaper} from '../../platform/decision/index.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {entries, entriesOf, links, linksOf} from './link.store.ts'

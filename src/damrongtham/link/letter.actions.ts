@@ -1,5 +1,5 @@
 import {lockProvince} from '../../personnel/index.ts'
-import {type Ended, officeNames, postOf, propose, withdrawPaper} from '../../platform/decision/index.ts'
+import {type Ended, propose, withdrawPaper} from '../../platform/decision/index.ts'
 import {conflict, invalid, type Problem, Refusal} from '../../platform/refusal.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -12,7 +12,7 @@ import type {MatterTable} from '../matter/tables.ts'
 import {linkClock} from './clock.ts'
 import {followAgencies} from './follow.ts'
 import {enter, lockLink, restand} from './held.ts'
-import {type Agency, agenciesOf, bodyOf, givesAway, isExempt, type Letter} from './letter.ts'
+import {agenciesOf, bodyOf, givesAway, headOf, isExempt, type Letter} from './letter.ts'
 import {links, linksOf, nextNumber, originOf} from './link.store.ts'
 import {isDraft, isLive, isSameBody, isSendable, linkPaper, linkSubject, mayBeNamed} from './link.ts'
 import type {LinkTable} from './tables.ts'
@@ -43,11 +43,6 @@ export async function examine(
   return {agency, body, problems}
 }
 
-async function headOf(work: Work, parts: Parts, agency: Agency): Promise<string> {
-  const district = agency.kind === 'district-office' ? /อำเภอ.+$/.exec(agency.name)?.[0] : undefined
-  return district ? `นาย${district}` : postOf('unit-head', await officeNames(parts, work.db, agency.id))
-}
-
 /** @throws Refusal invalid; forbidden: only the head of the centre may name an informant who did not agree */
 async function written(work: Work, parts: Parts, place: Place, given: Letter, was?: LinkTable) {
   const {origin} = place
@@ -56,7 +51,7 @@ async function written(work: Work, parts: Parts, place: Place, given: Letter, wa
   if (!body || problems.length > 0) throw invalid(problems)
   const isSame = was !== undefined && isSameBody(was, body)
   const typed = was && !isSame && given.addressee === was.addressee ? null : given.addressee
-  const addressee = typed ?? (agency ? await headOf(work, parts, agency) : body.agencyName)
+  const addressee = typed ?? (agency ? await headOf(parts, work.db, agency.id) : body.agencyName)
   const exempt = isExempt(await readSetting(work.db, 'centre.askedOnly', work.today), `${body.agencyName} ${addressee}`)
   const isNeeded = given.needed !== null || (isSame && was.informant === 'needed')
   const informant = !mayBeNamed(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'

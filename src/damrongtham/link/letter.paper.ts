@@ -29,7 +29,7 @@ async function frameOf(parts: Parts, db: Reader, link: LinkTable, signed: string
     province: names.office.replace(/^สำนักงาน/, ''),
     to: link.addressee,
     asked: link.asked === 1,
-    signature: [...lines.slice(0, -1), `${lines.at(-1)} ปฏิบัติราชการแทน`, postOf('governor', names)],
+    signature: [...lines, 'ปฏิบัติราชการแทน', postOf('governor', names)],
   }
 }
 

@@ -2,9 +2,11 @@
 import {z} from 'zod'
 import {directoryOn} from '../../personnel/index.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import {officeNames, postOf} from '../../platform/decision/index.ts'
 import {choice, flag, optionalText, requiredText} from '../../platform/http/fields.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
 import type {Problem} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {arabicDigits} from '../../platform/thai/digits.ts'
 import {bareName} from '../../platform/thai/same-name.ts'
@@ -37,7 +39,14 @@ export const agenciesOf = async (db: Reader, provinceId: string, today: Day) =>
       agencyKinds.includes(unit.kind) &&
       (unit.closedOn === null || unit.closedOn > today),
   )
-export type Agency = Awaited<ReturnType<typeof agenciesOf>>[number]
+type Agency = Awaited<ReturnType<typeof agenciesOf>>[number]
+
+/** To whom a letter to an agency is addressed. */
+export async function headOf(parts: Parts, db: Reader, agencyId: string): Promise<string> {
+  const names = await officeNames(parts, db, agencyId)
+  const district = /^ที่(?:ทำการปกครอง|ว่าการ)(อำเภอ.+)$/.exec(names.unit)?.[1]
+  return district ? `นาย${district}` : postOf('unit-head', names)
+}
 
 export const bodyFields = (agencies: readonly Agency[], words: string): FieldDefinition[] => [
   {

@@ -17,6 +17,7 @@ import {linkClock} from './clock.ts'
 import {entryRoutes} from './entry.routes.ts'
 import {informantParts, letterForm, reminderSheet} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
+import {headOf} from './letter.ts'
 import {dayFacts, entryLine, fact, isInner, letterFacts, noticeOf, waysOf} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
 import {entrySubject, isWithAgency, linkAddress, linkBadge, linkSubject, linksAddress, namesInformant} from './link.ts'
@@ -115,5 +116,12 @@ async function showReminder(ctx: Ctx, parts: Parts): Promise<void> {
   const entries = await entriesOf(parts.db, [link.id])
   const reminder = entries.find(({kind, nth}) => kind === 'reminder' && String(nth) === ctx.params.nth)
   if (!reminder) throw notFound()
-  await showDocument(ctx, parts, 'damrongtham/link/reminder', await reminderSheet(parts, link, reminder))
+  const heirId = entries.find(({kind}) => kind === 'moved')?.agencyId
+  const addressee = heirId ? await headOf(parts, parts.db, heirId) : link.addressee
+  await showDocument(
+    ctx,
+    parts,
+    'damrongtham/link/reminder',
+    await reminderSheet(parts, {...link, addressee}, reminder),
+  )
 }

@@ -1,12 +1,12 @@
 import {canSome} from '../../platform/access/ability.ts'
 import type {NavEntry, Slice, Task, Tile} from '../../platform/slice.ts'
 import {liveCounts, type Shelf, waitingFor} from './link.store.ts'
-import {linkAddress, linkSubject, linksAddress} from './link.ts'
+import {isOverdue, linkAddress, linkSubject, linksAddress} from './link.ts'
 
 /** The list has the others. */
 const mostTasks = 30
 
-export const linkTasks: NonNullable<Slice['tasks']> = async ({db}, {ability}) => {
+export const linkTasks: NonNullable<Slice['tasks']> = async ({db, clock}, {ability}) => {
   const waiting = (action: 'answer' | 'keep') =>
     canSome(ability, action, linkSubject) ? waitingFor(db, ability, action, mostTasks) : []
   return (await Promise.all([waiting('answer'), waiting('keep')])).flat().map((link): Task => {
@@ -18,7 +18,10 @@ export const linkTasks: NonNullable<Slice['tasks']> = async ({db}, {ability}) =>
     }
     const asked = link.reminders > 0 ? 'reminded' : link.receivedOn === null ? 'receipt' : 'answer'
     const about = {key: 'link.task.about', values: {title, of: link.letter ?? ''}}
-    return {label: {key: `link.task.${asked}`}, about, href, dueOn: link.dueOn}
+    // a new letter is to be looked at now, not among what is due in weeks
+    const isNew = asked === 'receipt' && !isOverdue(link, clock.today())
+    const days = isNew ? {dueOn: null, cameOn: link.sentOn ?? clock.today()} : {dueOn: link.dueOn}
+    return {label: {key: `link.task.${asked}`}, about, href, ...days}
   })
 }
 

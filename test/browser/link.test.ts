@@ -1,0 +1,60 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {sessionCookie} from '../../src/platform/identity/who.ts'
+import type {Client} from '../support/app.ts'
+import {samples} from '../support/files.ts'
+import {linkOffice} from '../support/links.ts'
+import {browserOfAll} from './browser.ts'
+
+const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
+
+async function send(page: Page, leadsTo = /links\/\w{26}$/) {
+  await page.locator('main form.form button[type=submit]').first().click()
+  await page.waitForURL(leadsTo)
+}
+
+test.serial('on phones, a reminded district gives a matter back and the right agency answers it', async (t) => {
+  const {officer, contact, as, land, night, linkAt, sorted} = await linkOffice(t)
+  async function phoneOf({url, cookie}: Client) {
+    const viewport = {width: 375, height: 800}
+    const context = await (await browserOfAll()).newContext({baseURL: url, locale: 'th-TH', viewport})
+    t.teardown(() => context.close())
+    context.setDefaultTimeout(20_000)
+    await context.addCookies([{name: sessionCookie, value: cookie?.slice(sessionCookie.length + 1) ?? '', url}])
+    const page = await context.newPage()
+    await page.goto('/')
+    return page
+  }
+  const matter = await sorted()
+  await matter.sent()
+  await night('2027-02-15')
+
+  const district = await phoneOf(contact)
+  await follow(district, 'ศูนย์ดำรงธรรมเตือน')
+  await follow(district, 'ส่งคืน ไม่อยู่ในอำนาจหน้าที่')
+  await district.getByLabel('เหตุผลที่ส่งคืน').fill('เป็นที่ดินของรัฐ')
+  await district.selectOption('select[name=agencyId]', land, {force: true})
+  await send(district)
+
+  const centre = await phoneOf(officer)
+  await follow(centre, 'ส่งเรื่องที่ถูกส่งคืน')
+  await follow(centre, 'ส่งต่อหน่วยงานที่ถูกต้อง')
+  await send(centre)
+  await linkAt(new URL(centre.url()).pathname).sign()
+
+  const agency = await phoneOf(await as('unit-head', land))
+  await follow(agency, 'ลงรับเรื่องจากศูนย์ดำรงธรรม')
+  await follow(agency, 'ลงรับหนังสือ')
+  await send(agency)
+  await follow(agency, 'รายงานผล')
+  await agency.getByLabel('ข้อเท็จจริงและผลการดำเนินการ').fill('รังวัดและซ่อมทางแล้ว')
+  await agency.setInputFiles('input[type=file]', {name: 'ผลรังวัด.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
+  await send(agency)
+  t.false(await agency.evaluate('document.documentElement.scrollWidth > innerWidth'))
+
+  await centre.goto(matter.address)
+  t.true(await centre.getByRole('link', {name: 'ผลรังวัด.pdf'}).isVisible())
+  await follow(centre, 'รับคำตอบ')
+  await send(centre, /matters\/\w{26}$/)
+  t.deepEqual(await matter.stands(), ['checked', land])
+})
