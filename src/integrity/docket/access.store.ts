@@ -2,7 +2,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, canSome} from '../../platform/access/ability.ts'
 import {always} from '../../platform/access/conditions.ts'
-import {visible} from '../../platform/access/visible.ts'
+import {amongFew, visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {docketSubject} from './docket.ts'
 
@@ -12,27 +12,35 @@ export type Action = 'read' | 'inquire' | 'keep' | 'assign'
 export const maySome = (ability: Ability, action: Action = 'read'): boolean =>
   canSome(ability, action, docketSubject) || canSome(ability, action, 'DocketDuty')
 
-const idOf = (table: string) => sql.ref(`${table}.id`)
+/** `few`: duties and bars are looked up for each docket, which is quicker than gathering the thousands of his. */
+type Scope = {table: string; few: boolean}
+
+function has({table, few}: Scope, rows: 'docket_bar' | 'docket_duty', his: Expression<SqlBool>) {
+  const [id, from] = [sql.ref(`${table}.id`), sql.table(rows)]
+  return few
+    ? sql`exists (select 1 from ${from} where docket_id = ${id} and ${amongFew(his)})`
+    : sql`${id} in (select docket_id from ${from} where ${his})`
+}
 
 /** The rows of `docket` that are not closed to him by a bar. */
-export const notBarred = (ability: Ability, table = 'docket'): Expression<SqlBool> =>
+export const notBarred = (ability: Ability, scope: Scope = {table: 'docket', few: false}): Expression<SqlBool> =>
   ability.can('manage', 'all')
     ? always
-    : sql`${idOf(table)} not in (select docket_id from docket_bar where ${visible(ability, 'heed', 'DocketBar', 'docketBar')})`
+    : sql`not (${has(scope, 'docket_bar', visible(ability, 'heed', 'DocketBar', 'docketBar'))})`
 
-function byItself(ability: Ability, action: Action, table: string): Expression<SqlBool> {
-  const byRole = visible(ability, action, docketSubject, table)
-  if (!canSome(ability, action, 'DocketDuty')) return sql`(${byRole} and ${notBarred(ability, table)})`
+function byItself(ability: Ability, action: Action, scope: Scope): Expression<SqlBool> {
+  const byRole = visible(ability, action, docketSubject, scope.table)
+  if (!canSome(ability, action, 'DocketDuty')) return sql`(${byRole} and ${notBarred(ability, scope)})`
   const duties = visible(ability, action, 'DocketDuty', 'docketDuty')
-  const byDuty = sql`${idOf(table)} in (select docket_id from docket_duty where ${duties})`
-  return sql`(${canSome(ability, action, docketSubject) ? sql`(${byRole} or ${byDuty})` : byDuty} and ${notBarred(ability, table)})`
+  const byDuty = has(scope, 'docket_duty', duties)
+  return sql`(${canSome(ability, action, docketSubject) ? sql`(${byRole} or ${byDuty})` : byDuty} and ${notBarred(ability, scope)})`
 }
 
 /** The rows of `docket` in which he may do this. One that was joined to another tells that there is another. */
-export function may(ability: Ability, action: Action = 'read'): Expression<SqlBool> {
+export function may(ability: Ability, action: Action = 'read', {few = false} = {}): Expression<SqlBool> {
   const earlier = sql`select 1 from docket as earlier where earlier.id = docket.joined_to_id`
-  const knowsEarlier = sql`exists (${earlier} and ${byItself(ability, 'read', 'earlier')})`
-  return sql`(${byItself(ability, action, 'docket')} and (docket.joined_to_id is null or ${knowsEarlier}))`
+  const knowsEarlier = sql`exists (${earlier} and ${byItself(ability, 'read', {table: 'earlier', few: true})})`
+  return sql`(${byItself(ability, action, {table: 'docket', few})} and (docket.joined_to_id is null or ${knowsEarlier}))`
 }
 
 export const docketsFor = (db: Reader, ability: Ability, action: Action = 'read') =>
@@ -42,8 +50,11 @@ export type Allowed = Record<Exclude<Action, 'read'>, boolean>
 
 /** A docket with what else he may do in it; undefined when he may not know of it. */
 export async function knownDocket(db: Reader, ability: Ability, id: string) {
-  const flag = (action: Action) => sql<number>`case when ${may(ability, action)} then 1 else 0 end`.as(action)
-  const row = await docketsFor(db, ability)
+  const flag = (action: Action) =>
+    sql<number>`case when ${may(ability, action, {few: true})} then 1 else 0 end`.as(action)
+  const row = await db
+    .selectFrom('docket')
+    .where(may(ability, 'read', {few: true}))
     .selectAll()
     .select([flag('inquire'), flag('keep'), flag('assign')])
     .where('docket.id', '=', id)

@@ -19,7 +19,7 @@ export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedO
           where('docket.joinedToId', 'is', null),
           where('docket.receivedOn', '<=', receivedOn),
           where.or([where('docket.receivedOn', '<', receivedOn), where('docket.id', '<', id)]),
-          may(ability, 'keep'),
+          may(ability, 'keep', {few: true}),
         ]),
       ),
     )
@@ -64,7 +64,7 @@ export async function similarTo(db: Reader, ability: Ability, {docket, accused}:
 export const joinedWith = (db: Reader, ability: Ability, {id, joinedToId}: DocketTable) =>
   db
     .selectFrom('docket')
-    .where(amongFew(may(ability)))
+    .where(amongFew(may(ability, 'read', {few: true})))
     .select(shown)
     .where(joinedToId ? 'docket.id' : 'docket.joinedToId', '=', joinedToId ?? id)
     .orderBy('docket.receivedOn')
