@@ -8,6 +8,8 @@ import type {Client} from '../support/app.ts'
 import type {Colleague} from '../support/dockets.ts'
 import {meant} from '../support/html.ts'
 import {send} from '../support/meetings.ts'
+import {person} from '../support/people.ts'
+import {takeOver} from '../support/secrecy.ts'
 import {subcommitteeOffice} from '../support/subcommittee.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
@@ -177,4 +179,25 @@ test("the secretary's own case is put on the agenda from the docket, and kept by
   await held.resolve(item, {}, chair)
   await docket.take('resolved', {guilt: 'serious', penalty: 'ปลดออก'})
   t.is((await docket.page()).state, 'resolved')
+})
+
+test("whoever sets a member's password by a link reads no file, until the docket's keeper admits the account", async (t) => {
+  const {reported, meeting, members, head, officer, nobody, parts} = await office(t)
+  const admin = nobody.as((await person(parts, {roles: ['administrator']})).cookie)
+  const docket = await reported({title: 'นางสมศรี ถูกเรียกเงิน'})
+  await docket.take('sent-to-committee', covering)
+  const called = await meeting()
+  const item = await called.place()
+  await called.invite()
+  const [, member, other] = members
+  const taker = await takeOver(admin, member)
+  t.deepEqual(await statuses([taker, other], fileOf(item)), [404, 200])
+  t.regex((await taker.get(item)).text, /ยืนยันบัญชี/)
+  const [admission = ''] = /[^"]+members[^"]+admission/.exec((await head.get(docket.address)).text) ?? []
+  t.is((await officer.postJson(admission, {reason: 'โทรถามแล้ว'})).status, 403)
+  t.is((await head.postJson(admission, {reason: 'โทรถามแล้ว'})).status, 200)
+  t.deepEqual(await statuses([taker], fileOf(item)), [200])
+  t.notRegex((await taker.get((await taker.getJson(fileOf(item))).json().steps[0].paper)).text, /สมศรี/)
+  t.is((await head.postJson(admission, {reason: 'อีกครั้ง'})).status, 404)
+  t.deepEqual(await statuses([await takeOver(admin, member)], fileOf(item)), [404])
 })

@@ -172,6 +172,18 @@ test('nobody stays suspended when his case ends, by whatever end', async (t) => 
   }
 })
 
+test('the signature that finds no grounds also ends a suspension', async (t) => {
+  const {begun, file} = await decidingOffice(t)
+  const {take, page} = await begun('minor')
+  await take('suspended', suspension)
+  await take('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'})
+  t.is((await file()).status, atWork)
+  t.deepEqual(
+    (await page()).next.map(({kind}: {kind: string}) => kind),
+    ['reported-up'],
+  )
+})
+
 test('a suspension needs a case and a ground, and another docket neither repeats nor ends it', async (t) => {
   const {minor, file} = await decidingOffice(t)
   const [one, other] = [await minor(), await minor()]

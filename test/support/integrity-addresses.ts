@@ -46,6 +46,7 @@ export const integrityAddresses: Record<string, May> = {
   ...form('/integrity/dockets/:id/readers/new'),
   ...form('/integrity/dockets/:id/duties/:row/end'),
   ...form('/integrity/dockets/:id/duties/:row/admission'),
+  ...form('/integrity/dockets/:id/members/:row/admission'),
   ...form('/integrity/dockets/:id/bars/new'),
   ...form('/integrity/dockets/:id/bars/:row/lifting'),
   ...form('/integrity/dockets/:id/recusal'),

@@ -1,4 +1,5 @@
 // A penalty that was quashed is cancelled by an order; where only the procedure was at fault, the case begins anew.
+import {act} from '../acts.ts'
 import {leftOn} from '../branch/basis.ts'
 import {ever} from '../docket/standing.ts'
 import {lastRuling, owedToRuling, penaltyOf} from '../penalty/course.ts'
@@ -44,7 +45,7 @@ export const penaltyCancelled = stepKind({
   async done(work, at, step) {
     const {effect, penaltyStepId} = step.details
     const cancels = ever(at, 'penalty-ordered').find(({id}) => id === penaltyStepId)?.details.orderId ?? null
-    const said = {subject: 'ยกเลิกคำสั่งลงโทษ', cites: `มาตรา 105 แห่ง${say.act}`}
+    const said = {subject: 'ยกเลิกคำสั่งลงโทษ', cites: `มาตรา 105 แห่ง${act}`}
     return {orderId: await filing.enter(work, at, step, {kind: 'annul-penalty', effect, cancels, ...said})}
   },
 })

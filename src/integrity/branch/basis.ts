@@ -1,6 +1,6 @@
 // On what the proceedings against one accused rest, and what they therefore need before an order.
 import type {Day} from '../../platform/thai/day.ts'
-import type {Finder} from '../docket/details.ts'
+import type {Finder, Opinion} from '../docket/details.ts'
 import type {Step} from '../docket/dossier.ts'
 import {ever, last, stateOf, stepsOf, type Whose} from '../docket/standing.ts'
 
@@ -67,3 +67,12 @@ export function awaitsDecision(whose: Whose): boolean {
   if (state === 'heard') return !inquiry && !isSerious(whose)
   return state === 'report' && !(inquiry?.details.serious === false && isSerious(whose))
 }
+
+/** His committee found nothing to charge him with. Nobody is guilty who could not explain (DP-06). */
+export const isUncharged = (whose: Whose): boolean =>
+  last(whose, 'inquiry-ordered', 'heard', 'manifest', 'finding-received')?.kind === 'inquiry-ordered' &&
+  opinionOf(whose)?.guilt === 'none'
+
+/** What the committee's latest report says of him. */
+export const opinionOf = (whose: Whose): Opinion | undefined =>
+  last(whose, 'inquiry-reported')?.details.opinions.find(({accusedId}) => accusedId === whose.who?.id)

@@ -1,11 +1,13 @@
 // A finding of ป.ป.ช. or ป.ป.ท. stands for screening and inquiry (NC-02, NC-05, PC-01). It can be sent back for review.
-import {numbersInForce} from '../../compliance/index.ts'
+
 import {heading, lines} from '../../platform/decision/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {addDays} from '../../platform/thai/day.ts'
+import {corruptionAct} from '../acts.ts'
 import {isEnd} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
 import {isUndecided, isUnscreened, last, stateOf} from '../docket/standing.ts'
+import {lawOf} from '../law.ts'
 import {powerProblems} from '../power/post.ts'
 import {isOutside, powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
@@ -53,12 +55,10 @@ export const findingReceived = stepKind({
   problems: async ({who}) => powerProblems(who, 'finder'),
 })
 
-const reviewDays = {rule: 'anti-corruption/finding-acted-on', name: 'reviewDays'}
-
 const bodies = {
   nacc: {
     name: 'คณะกรรมการ ป.ป.ช.',
-    law: 'มาตรา 99 แห่งพระราชบัญญัติประกอบรัฐธรรมนูญว่าด้วยการป้องกันและปราบปรามการทุจริต พ.ศ. 2561',
+    law: `มาตรา 99 แห่ง${corruptionAct}`,
   },
   pacc: {name: 'คณะกรรมการ ป.ป.ท.', law: 'พระราชบัญญัติมาตรการของฝ่ายบริหารในการป้องกันและปราบปรามการทุจริต พ.ศ. 2551'},
 }
@@ -83,8 +83,8 @@ export const reviewAsked = stepKind({
   details: () => ({}),
   async problems(at) {
     const {onDay} = findingOf(at) as Step
-    const days = (await numbersInForce(at.parts, at.db))(reviewDays, onDay)
-    if (days === null || at.today <= addDays(onDay, days)) return []
+    const days = (await lawOf(at))('askReviewDays', onDay)
+    if (at.today <= addDays(onDay, days)) return []
     return [{field: 'words', message: {key: 'branch.problem.reviewLate', values: {days, day: addDays(onDay, days)}}}]
   },
   paper(at, {words}) {

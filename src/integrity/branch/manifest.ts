@@ -1,7 +1,9 @@
 // An offence so manifest (ความผิดที่ปรากฏชัดแจ้ง) that it needs no inquiry (DP-23).
+
 import {numbersInForce} from '../../compliance/index.ts'
 import {lines} from '../../platform/decision/index.ts'
 import {addDays, daysBetween} from '../../platform/thai/day.ts'
+import {act} from '../acts.ts'
 import {stateOf} from '../docket/standing.ts'
 import {powerProblems} from '../power/post.ts'
 import * as ask from '../step/ask.ts'
@@ -75,7 +77,7 @@ export const manifest = stepKind({
           หลักฐาน: proof,
         }),
       ],
-      closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการให้ดำเนินการทางวินัยโดยไม่ต้องสอบสวนตามมาตรา 95 วรรคสอง และ${then} แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551`,
+      closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการให้ดำเนินการทางวินัยโดยไม่ต้องสอบสวนตามมาตรา 95 วรรคสอง และ${then} แห่ง${act}`,
     }
   },
 })

@@ -61,7 +61,8 @@ export const grievanceCauses = ['below', 'governor', 'director-general', 'highes
 
 /** Money is in satang. */
 export type Details = {
-  note: Nothing
+  /** `admits`: the event in which a committee member's account may have changed hands, and did not. */
+  note: {admits?: string}
   /** `sha256` is of a file's own content; the table of files has that of its sealed form. */
   evidence: {item?: string; from?: string; files?: {name: string; sha256: string}[]}
 
@@ -76,7 +77,7 @@ export type Details = {
   'sent-on': {to: string; route?: Route; accusedIds?: string[]}
   'hand-over-received': {sentStepId: string; receipt: string | null}
   joined: {docketId: string}
-  'grounds-decided': {grounds: 'none' | 'minor' | 'serious'; corruption: boolean}
+  'grounds-decided': {grounds: 'none' | 'minor' | 'serious'; corruption: boolean; effect?: Effect}
   'finding-received': {finder: Finder; serious: boolean; corruption: boolean; section: string | null}
   'review-asked': Nothing
   'review-answered': {stands: boolean}
@@ -126,6 +127,8 @@ export type Details = {
   'delay-reported': {accusedIds?: string[]}
   'nacc-told': {accusedIds?: string[]}
   'inquiry-reported': {accusedIds: string[]; opinions: Opinion[]}
+  /** The same committee is to inquire further and report again. */
+  'inquiry-resumed': {accusedIds: string[]}
 
   'sent-to-committee': {to: Subcommittee}
   /** `late`: the docket had gone on, and is not moved by it. */

@@ -22,6 +22,7 @@ const leadsTo: {[K in StepName]?: DocketState | ((details: Details[K]) => Docket
   'charge-served': 'charged',
   heard: 'heard',
   'inquiry-reported': 'report',
+  'inquiry-resumed': 'inquiry',
   'sent-to-committee': 'before-committee',
   'committee-answered': ({outcome, late}) => (late ? null : outcome === 'carried' ? 'before-committee' : 'report'),
   resolved: 'resolved',
@@ -91,7 +92,8 @@ function reached(steps: readonly Step[], proposed: readonly Step[]): DocketState
 /** Somebody was ordered to find facts or to inquire, and the report is still wanted. */
 export function isCommitteeAtWork(whose: Whose): boolean {
   const ends = ['fact-finding-reported', 'inquiry-reported', 'grounds-decided', 'finding-received', 'manifest'] as const
-  return last(whose, 'fact-finding-ordered', 'inquiry-ordered', ...ends)?.kind.endsWith('-ordered') ?? false
+  const latest = last(whose, 'fact-finding-ordered', 'inquiry-ordered', 'inquiry-resumed', ...ends)
+  return latest !== undefined && !ends.some((kind) => kind === latest.kind)
 }
 
 /** To another commander. */

@@ -1,7 +1,8 @@
 // A grievance (ร้องทุกข์) goes one step up from the superior who caused it (s.122, s.123).
+import {act} from '../acts.ts'
 import {type Details, grievanceCauses} from '../docket/details.ts'
 import {last, stateOf} from '../docket/standing.ts'
-import {act, paragraphs} from '../penalty/wording.ts'
+import {paragraphs} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'

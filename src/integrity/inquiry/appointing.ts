@@ -1,6 +1,8 @@
 // The orders that appoint an inquiry committee and change it.
+
 import {text} from '../../platform/decision/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
+import {act, regulation} from '../acts.ts'
 import {basisOf, isSerious} from '../branch/basis.ts'
 import {stateOf} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
@@ -14,7 +16,7 @@ import {field, membersSaid, problem} from './naming.ts'
 import {numberOf} from './numbers.ts'
 import {isInvestigating, isWithoutCommittee, sitting, sittingOf} from './stage.ts'
 import {unnamedProblems} from './unnamed.ts'
-import {accusedListed, act, blank, gravity, listed, memberLines, part, regulation, underOrder} from './wording.ts'
+import {accusedListed, blank, gravity, listed, memberLines, part, underOrder} from './wording.ts'
 
 /** `needed`: he cannot be dealt with otherwise. One who is before a committee already stays in the next. */
 function candidatesOf(now: Now): {who: AccusedTable; needed: boolean; serious: boolean}[] {
@@ -93,13 +95,13 @@ export const inquiryOrdered = stepKind({
       accusedIds,
       serious: candidatesOf(at).some(({who, serious}) => serious && accusedIds.includes(who.id)),
       ...(await composed(at, given, refuse)),
-      fewest: await numberOf(at, 'fewestMembers'),
+      fewest: await numberOf(at, 'leastMembers'),
       matter: words ?? '',
       ...(joint && given.together && {together: given.together}),
     }
   },
   async problems(at, {details}) {
-    const order = {...details, fewest: await numberOf(at, 'fewestMembers'), accused: chosen(at, details.accusedIds)}
+    const order = {...details, fewest: await numberOf(at, 'leastMembers'), accused: chosen(at, details.accusedIds)}
     return [...powerProblems(at, details.accusedIds), ...(await compositionProblems(at, order))]
   },
   says: (at, {details}, answers) => [
@@ -167,7 +169,7 @@ export const membersChanged = stepKind({
     const gone = details.members.filter(
       ({key}) => earlier.some((each) => each.key === key) && !members.some((each) => each.key === key),
     )
-    const fewest = order.details.fewest ?? (await numberOf(at, 'fewestMembers'))
+    const fewest = order.details.fewest ?? (await numberOf(at, 'leastMembers'))
     const chair = members.find(({capacity}) => capacity === 'chair')
     return [
       ...gone.map(({name}) => problem('members', 'wentMeanwhile', {name})),

@@ -1,6 +1,8 @@
 // The charge memo, its serving, and the explanation of the accused.
+
 import {heading, text} from '../../platform/decision/index.ts'
 import {addDays} from '../../platform/thai/day.ts'
+import {act} from '../acts.ts'
 import type {Step} from '../docket/dossier.ts'
 import {last} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
@@ -13,7 +15,7 @@ import {field, keyed, memberChoices, problem, workProblems} from './naming.ts'
 import {personsLastDay} from './numbers.ts'
 import {hearingOf, isWithoutCommittee, meetingsOf, opinionMeetingOf, sittingOf} from './stage.ts'
 import {unnamedProblems} from './unnamed.ts'
-import {act, blank, gravity, part, provinceOf, signing, underOrder} from './wording.ts'
+import {blank, gravity, part, provinceOf, signing, underOrder} from './wording.ts'
 
 const isOpen = (now: Now): boolean => sittingOf(now)?.fit ?? isWithoutCommittee(now)
 

@@ -1,5 +1,7 @@
 // Fact-finding (การสืบสวน): one official or a committee finds out whether there are grounds.
+
 import {heading, text} from '../../platform/decision/index.ts'
+import {act} from '../acts.ts'
 import {isOutside} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {longDay} from '../step/paper.ts'
@@ -10,7 +12,7 @@ import {within} from './members.ts'
 import {field, membersSaid, membersTyped, namingProblems, workProblems} from './naming.ts'
 import {dayAfter} from './numbers.ts'
 import {factFindersOf, factFindingOf, hasBarred, isInvestigating} from './stage.ts'
-import {accusedListed, act, memberLines, orderCited, part, provinceOf, signing} from './wording.ts'
+import {accusedListed, memberLines, orderCited, part, provinceOf, signing} from './wording.ts'
 
 const caseOf = ({accused, docket}: At) =>
   `${accused.length > 0 ? `มีการกล่าวหา ${accusedListed(accused)}` : 'มีกรณีเป็นที่สงสัยว่ามีการกระทำผิดวินัย'} ในเรื่อง ${docket.title}`

@@ -8,6 +8,7 @@ import {delayReported, extended, naccTold} from './letters.ts'
 import {meeting} from './meeting.ts'
 import {memberOut, objection, objectionAnswered, objectionDecided} from './objection.ts'
 import {inquiryReported} from './report.ts'
+import {inquiryResumed} from './resumed.ts'
 import {statement} from './statement.ts'
 
 export const inquiryKinds: readonly StepKind[] = [
@@ -29,6 +30,7 @@ export const inquiryKinds: readonly StepKind[] = [
   chargeServed,
   heard,
   inquiryReported,
+  inquiryResumed,
   extended,
   delayReported,
 ]

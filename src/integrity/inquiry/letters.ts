@@ -1,5 +1,7 @@
 // More time, and what others must be told of an inquiry: the ministry's อ.ก.พ. of its length, ป.ป.ช. of corruption.
+
 import {text} from '../../platform/decision/index.ts'
+import {corruptionAct, regulation} from '../acts.ts'
 import {isCorruption} from '../branch/basis.ts'
 import {isEnd} from '../docket/docket.ts'
 import {stateOf} from '../docket/standing.ts'
@@ -10,7 +12,7 @@ import {type Inquiry, inquiryOf, within} from './members.ts'
 import {problem} from './naming.ts'
 import {numberOf} from './numbers.ts'
 import {isWithoutCommittee, meetingsOf, sitting, sittingOf} from './stage.ts'
-import {accusedListed, listed, orderCited, part, provinceOf, regulation, underOrder} from './wording.ts'
+import {accusedListed, listed, orderCited, part, provinceOf, underOrder} from './wording.ts'
 
 /** Whose time can be extended: for the committee's work, or for the governor's decision. */
 function running(now: Now) {
@@ -39,7 +41,7 @@ export const extended = stepKind({
   words: 'required',
   own: ['words'],
   async asks(at) {
-    const [kinds, most] = [kindsOfTime(at), await numberOf(at, 'extensionDays')]
+    const [kinds, most] = [kindsOfTime(at), await numberOf(at, 'longestExtensionDays')]
     return {
       of: ask.one(ask.worded('inquiry.time', kinds), {first: kinds[0] ?? ''}),
       days: ask.number(1, most, {help: 'inquiry.help.days', values: {most}}),
@@ -100,7 +102,7 @@ export const delayReported = stepKind({
       form: 'letter',
       title: 'รายงานการสอบสวนทางวินัยที่ใช้เวลาเกินกำหนด',
       to,
-      opening: `${await underOrder(at, committee.order)} การสอบสวนไม่อาจแล้วเสร็จภายใน ${await numberOf(at, 'reportUpDays')} วันนับแต่วันประชุมครั้งแรก จึงขอรายงานตาม${regulation} ดังนี้`,
+      opening: `${await underOrder(at, committee.order)} การสอบสวนไม่อาจแล้วเสร็จภายใน ${await numberOf(at, 'reportDelayDays')} วันนับแต่วันประชุมครั้งแรก จึงขอรายงานตาม${regulation} ดังนี้`,
       blocks: [
         facts({
           วันประชุมครั้งแรก: longDay(meetingsOf(committee, 'first')[0]?.onDay ?? at.today),
@@ -136,7 +138,7 @@ export const naccTold = stepKind({
       opening: await underOrder(at, order),
       blocks: [
         text(
-          'เนื่องจากเป็นการดำเนินการทางวินัยในความผิดฐานทุจริตต่อหน้าที่ จังหวัดจึงขอแจ้งให้คณะกรรมการ ป.ป.ช. ทราบ ตามมาตรา 136 แห่งพระราชบัญญัติประกอบรัฐธรรมนูญว่าด้วยการป้องกันและปราบปรามการทุจริต พ.ศ. 2561',
+          `เนื่องจากเป็นการดำเนินการทางวินัยในความผิดฐานทุจริตต่อหน้าที่ จังหวัดจึงขอแจ้งให้คณะกรรมการ ป.ป.ช. ทราบ ตามมาตรา 136 แห่ง${corruptionAct}`,
         ),
         ...part('ข้อเท็จจริงโดยสังเขป', words),
       ],

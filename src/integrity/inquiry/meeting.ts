@@ -50,14 +50,16 @@ export const meeting = stepKind({
     const informed = within(committee, 'chair-informed')[0]?.onDay ?? committee.order.onDay
     const before = [
       ...meetingsOf(committee, 'first'),
-      ...(purpose === 'opinion' ? [...meetingsOf(committee, 'charge'), ...within(committee, 'heard')] : []),
+      ...(purpose === 'opinion'
+        ? [...meetingsOf(committee, 'charge'), ...within(committee, 'heard', 'inquiry-resumed')]
+        : []),
     ]
     const day = before.reduce((latest, step) => (step.onDay > latest ? step.onDay : latest), informed)
     if (onDay < day) refuse('onDay', 'docket.problem.tooEarly', {day})
     if (purpose !== 'first' || !committee.order.details.serious) return {purpose, present}
     const due = await dayAfter(at, informed, 'firstMeetingDays')
     if (onDay > due && !whyLate) refuse('whyLate', 'inquiry.problem.firstMeetingLate', {day: due})
-    return {purpose, present, reportBy: await dayAfter(at, onDay, 'reportUpDays')}
+    return {purpose, present, reportBy: await dayAfter(at, onDay, 'reportDelayDays')}
   },
   problems: (at, {details, onDay}) => attendanceProblems(at, details.purpose, details.present, onDay),
   async paper(at, {details, words}, {place, whyLate}) {

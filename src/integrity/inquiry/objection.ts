@@ -1,6 +1,8 @@
 // An objection to a member, its answer and its decision; and a member who goes for another reason.
+
 import {text} from '../../platform/decision/index.ts'
 import {addDays} from '../../platform/thai/day.ts'
+import {regulation} from '../acts.ts'
 import type {Member} from '../docket/details.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
@@ -12,7 +14,7 @@ import {memberChoices, problem} from './naming.ts'
 import {dayAfter, numberOf, personsLastDay} from './numbers.ts'
 import {factFindersOf, hasBarred, sitting, sittingOf} from './stage.ts'
 import {unnamedProblems} from './unnamed.ts'
-import {part, provinceOf, regulation, underOrder} from './wording.ts'
+import {part, provinceOf, underOrder} from './wording.ts'
 
 const dayed = (label: string, day: string) => ({
   label: `inquiry.objection.${label}`,
@@ -47,8 +49,13 @@ export const objection = stepKind({
     if (openObjections(at).some(({step}) => step.accusedId === at.who?.id && step.details.memberKey === member))
       refuse('member', 'inquiry.problem.objectedAlready')
     const from = learntOn !== null && learntOn > known ? learntOn : known
-    const lastDay = await personsLastDay(at, addDays(from, await numberOf(at, 'objectionDays')))
-    return {memberKey: member, ground, decideBy: await dayAfter(at, onDay, 'decisionDays'), late: onDay > lastDay}
+    const lastDay = await personsLastDay(at, addDays(from, await numberOf(at, 'objectDays')))
+    return {
+      memberKey: member,
+      ground,
+      decideBy: await dayAfter(at, onDay, 'decideObjectionDays'),
+      late: onDay > lastDay,
+    }
   },
   says: (_at, {details}, answers) => [
     ...answers,
@@ -63,7 +70,7 @@ export const objection = stepKind({
       to: name,
       opening: `${await underOrder(at, sitting(at).order)} ${at.who?.name} ได้ยื่นหนังสือคัดค้านท่านเมื่อวันที่ ${longDay(onDay)} ด้วยเหตุว่าท่าน${thai(`inquiry.ground.${details.ground}`)}`,
       blocks: part('ข้อเท็จจริงที่อ้างในคำคัดค้าน', words),
-      closing: `จึงแจ้งมาเพื่อให้หยุดปฏิบัติหน้าที่กรรมการสอบสวนไว้ก่อน และชี้แจงเป็นหนังสือต่อ${(await provinceOf(at)).governor}ภายใน ${await numberOf(at, 'answerDays')} วันนับแต่วันที่ได้รับแจ้ง`,
+      closing: `จึงแจ้งมาเพื่อให้หยุดปฏิบัติหน้าที่กรรมการสอบสวนไว้ก่อน และชี้แจงเป็นหนังสือต่อ${(await provinceOf(at)).governor}ภายใน ${await numberOf(at, 'answerObjectionDays')} วันนับแต่วันที่ได้รับแจ้ง`,
       signers: [[`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
     }
   },

@@ -1,7 +1,9 @@
 // The report of the inquiry: the evidence weighed, an opinion on each accused, and any dissent.
+
 import {heading, text} from '../../platform/decision/index.ts'
 import {type Opinion, penalties} from '../docket/details.ts'
 import type {AccusedTable} from '../docket/tables.ts'
+import {isGrave} from '../penalty/course.ts'
 import * as ask from '../step/ask.ts'
 import {longDay, thai} from '../step/paper.ts'
 import {type At, next, type Refuse, stepKind} from '../step/step.ts'
@@ -27,8 +29,6 @@ function opinionAsks(at: At, who: AccusedTable): ask.Asks {
   }
 }
 
-const dismisses = (penalty: string) => penalty === 'ปลดออก' || penalty === 'ไล่ออก'
-
 function opinionOn(at: At, who: AccusedTable, given: Record<string, unknown>, refuse: Refuse): Opinion {
   const place = placeOf(at, who)
   const [guilt, section, penalty] = ['guilt', 'section', 'penalty'].map((name) => given[`${name}${place}`])
@@ -40,7 +40,7 @@ function opinionOn(at: At, who: AccusedTable, given: Record<string, unknown>, re
   }
   if (hearingOf({...at, who}).stage !== 'heard') say('guilt', 'notHeard')
   if (section === null) say('section', 'noSection')
-  if (opinion.penalty !== null && dismisses(opinion.penalty) !== (guilt === 'serious'))
+  if (opinion.penalty !== null && isGrave(opinion.penalty) !== (guilt === 'serious'))
     say('penalty', `penaltyFor.${guilt}`)
   if (penalty === null && guilt === 'serious' && sitting(at).order.details.serious) say('penalty', 'penaltyFor.serious')
   return opinion
@@ -118,7 +118,7 @@ export const inquiryReported = stepKind({
     )
     return {
       form: 'record',
-      title: 'รายงานการสอบสวน',
+      title: `รายงานการสอบสวน${within(committee, 'inquiry-resumed').length > 0 ? 'เพิ่มเติม' : ''}`,
       to: (await provinceOf(at)).governor,
       opening: `${await underOrder(at, order)} บัดนี้ คณะกรรมการสอบสวนได้สอบสวนเสร็จแล้ว ขอรายงานดังนี้`,
       blocks: [

@@ -98,9 +98,11 @@ export function hearingOf(whose: Whose) {
 export const allHeard = (now: Dossier, {accused}: Sitting): boolean =>
   accused.every((who) => [undefined, 'heard'].includes(hearingOf({...now, who}).stage))
 
-/** The meeting for the opinion, unless somebody was charged or heard since. */
+/** The meeting for the opinion, unless somebody was charged or heard since, or the committee was told to go on. */
 export function opinionMeetingOf(inquiry: Inquiry): Step<'meeting'> | undefined {
   const meeting = meetingsOf(inquiry, 'opinion').at(-1)
-  const since = meeting && within({steps: inquiry.steps.slice(inquiry.steps.indexOf(meeting))}, 'charged', 'heard')
+  const since =
+    meeting &&
+    within({steps: inquiry.steps.slice(inquiry.steps.indexOf(meeting))}, 'charged', 'heard', 'inquiry-resumed')
   return since?.length === 0 ? meeting : undefined
 }

@@ -6,9 +6,6 @@ import type {AccusedTable} from '../docket/tables.ts'
 import {longDay, thai, withPost} from '../step/paper.ts'
 import type {At} from '../step/step.ts'
 
-export const act = 'พระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
-export const regulation = 'กฎ ก.พ. ว่าด้วยการดำเนินการทางวินัย พ.ศ. 2556'
-
 export const gravity = (serious: boolean): string => (serious ? 'อย่างร้ายแรง' : 'อย่างไม่ร้ายแรง')
 
 export const blank = '.'.repeat(40)

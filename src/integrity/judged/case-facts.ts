@@ -4,7 +4,7 @@ import {awaitsReview, basisOf, isCorruption, isSerious, leftOn} from '../branch/
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {all, ever, last, type Whose} from '../docket/standing.ts'
 import {inquiryOf, objectionsOf, within} from '../inquiry/members.ts'
-import {decisionOf} from '../penalty/course.ts'
+import {decisionOf, endsSuspension, suspensionEnds} from '../penalty/course.ts'
 import {superiorOf} from '../power/power.ts'
 import {after, dayOf} from './facts.ts'
 
@@ -46,7 +46,8 @@ function inquiryFacts(whose: Whose, order: Step<'inquiry-ordered'> | undefined, 
     details.accusedIds.includes(whose.who?.id ?? ''),
   )
   const named = (within(inquiry, 'inquiry-ordered', 'members-changed').at(-1) ?? draft)?.details
-  const [report] = after(whose, order, 'inquiry-reported')
+  // an inquiry that was told to go on is not finished, and its time runs on
+  const [report] = after(whose, after(whose, order, 'inquiry-resumed').at(-1) ?? order, 'inquiry-reported')
   const finished = report ?? (order && decision)
   const [meeting] = within(inquiry, 'meeting')
   const extensions = within(inquiry, 'extended').filter(({details}) => details.of === 'inquiry')
@@ -99,7 +100,7 @@ function reportFacts(dossier: Dossier, whose: Whose, decision: Step | undefined)
 /** Whoever has left the service is not brought back. A discharge or a penalty ends a suspension too. */
 function suspensionFacts(whose: Whose) {
   const suspended = leftOn(whose) === null ? ever(whose, 'suspended').at(-1) : undefined
-  const [ended] = after(whose, suspended, 'brought-back', 'discharged', 'penalty-ordered')
+  const ended = after(whose, suspended, ...suspensionEnds).find(endsSuspension)
   return {
     suspendedOn: dayOf(suspended),
     suspensionStillNeeded: after(whose, suspended, 'suspension-reviewed').at(-1)?.details.stillNeeded ?? false,

@@ -33,6 +33,10 @@ export function ownSteps(whose: Whose): Own[] {
   const isDecidedAfter = (at: number) =>
     steps.slice(at).some(({kind}) => kind === 'penalty-served' || kind === 'discharged')
 
+  const isResumedAfter = (at: number) =>
+    steps.slice(at).find(({kind}) => kind === 'inquiry-resumed' || kind === 'inquiry-ordered')?.kind ===
+    'inquiry-resumed'
+
   function shows(step: Step, at: number): Own['shows'] | false {
     const isHis = step.accusedId === whose.who?.id
     switch (step.kind) {
@@ -49,7 +53,7 @@ export function ownSteps(whose: Whose): Own[] {
       case 'penalty-cancelled':
         return isHis && [...served].some(({id}) => id === step.details.penaltyStepId) && 'paper'
       case 'inquiry-reported':
-        return isDecidedAfter(at) && 'outcome'
+        return isDecidedAfter(at) && !isResumedAfter(at) && 'outcome'
       case 'discharged':
       case 'appeal-decided':
         return isHis && 'outcome'

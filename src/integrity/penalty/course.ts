@@ -20,9 +20,14 @@ export function penaltyOf(whose: Whose): Step<'penalty-ordered'> | undefined {
   return step?.kind === 'penalty-ordered' ? step : undefined
 }
 
+export const suspensionEnds = ['brought-back', 'discharged', 'penalty-ordered', 'grounds-decided'] as const
+
+/** Of those kinds. Grounds are decided without touching a suspension, unless there are none. */
+export const endsSuspension = (step: Step): boolean => step.kind !== 'grounds-decided' || !!step.details.effect
+
 /** The order that keeps him from work. Every decision of his case ends it. */
 export function suspensionOf(whose: Whose): Step<'suspended'> | undefined {
-  const step = ever(whose, 'suspended', 'brought-back', 'discharged', 'penalty-ordered').at(-1)
+  const step = ever(whose, 'suspended', ...suspensionEnds).findLast(endsSuspension)
   return step?.kind === 'suspended' ? step : undefined
 }
 

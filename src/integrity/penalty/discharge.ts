@@ -1,8 +1,8 @@
 // An end without a penalty: he is not guilty, or the penalty is remitted (งดโทษ).
-import {findingOf, isSerious, leftOn} from '../branch/basis.ts'
-import {last} from '../docket/standing.ts'
+import {findingOf, isSerious, isUncharged, leftOn} from '../branch/basis.ts'
+import {isUndecided, last, stateOf} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
-import {type Now, stepKind} from '../step/step.ts'
+import {type Now, next, possible, stepKind} from '../step/step.ts'
 import {isRipe, isSpared, suspensionOf} from './course.ts'
 import * as filing from './filing.ts'
 import {lastDayAfterLeaving} from './penalty.ts'
@@ -20,7 +20,7 @@ type Way = keyof typeof orders
 /** A resolution binds, and so does a finding of ป.ป.ช. or ป.ป.ท. as to guilt. */
 function waysOf(now: Now): Way[] {
   const resolved = last(now, 'resolved')?.details
-  if (resolved?.guilt === 'none') return ['no-guilt']
+  if (resolved?.guilt === 'none' || isUncharged(now)) return ['no-guilt']
   if (isSerious(now)) return leftOn(now) !== null && !findingOf(now) ? ['lapsed'] : []
   const innocent: Way[] = resolved || findingOf(now) ? [] : ['no-guilt']
   if (isSpared(now)) return [...innocent, 'left']
@@ -34,8 +34,9 @@ export const discharged = stepKind({
   by: 'keep',
   signed: true,
   when(now) {
-    const [first] = isRipe(now) ? waysOf(now) : []
-    return first !== undefined && (first === 'lapsed' ? 'possible' : 'next')
+    const [first] = waysOf(now)
+    // time runs out wherever the case stands
+    return first === 'lapsed' ? possible(isUndecided(stateOf(now))) : next(first && isRipe(now))
   },
   letter: 'optional',
   words: 'required',
@@ -74,8 +75,5 @@ export const discharged = stepKind({
         .join(' '),
     }
   },
-  async done(work, at, step) {
-    const {effect} = step.details
-    if (effect) await filing.enter(work, at, step, {kind: 'bring-back', effect, ...filing.returnSaid(effect)})
-  },
+  done: (work, at, step) => filing.release(work, at, step),
 })

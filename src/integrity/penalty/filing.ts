@@ -1,10 +1,12 @@
 // What the orders of a docket do to the personnel file. The register learns of them when they are signed.
+
 import {type Discipline, type DisciplinePlan, orderDiscipline, planDiscipline} from '../../personnel/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import {orderRegister, takeNumber, writtenNumber} from '../../platform/register/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
+import {act} from '../acts.ts'
 import {leftOn} from '../branch/basis.ts'
 import type {Effect} from '../docket/details.ts'
 import {steps} from '../docket/docket.store.ts'
@@ -146,5 +148,11 @@ export async function enter(work: Work, at: At, {id, onDay}: Step, entered: Ente
 /** The register is not told why a suspension ended. */
 export const returnSaid = ({returns}: Effect) => ({
   subject: returns ? 'ให้กลับเข้าปฏิบัติราชการ' : 'ให้การพักราชการหรือการออกจากราชการไว้ก่อนสิ้นสุด',
-  cites: 'มาตรา 101 แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551',
+  cites: `มาตรา 101 แห่ง${act}`,
 })
+
+/** The `done` of a decision that ends a suspension beside what it decides. */
+export async function release(work: Work, at: At, step: Step<'discharged' | 'grounds-decided'>): Promise<void> {
+  const {effect} = step.details
+  if (effect) await enter(work, at, step, {kind: 'bring-back', effect, ...returnSaid(effect)})
+}

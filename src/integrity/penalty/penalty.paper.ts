@@ -1,4 +1,5 @@
 // The order of a penalty. It is handed to the official, so it says only what the officer wrote for it.
+import {act, corruptionAct} from '../acts.ts'
 import {basisOf} from '../branch/basis.ts'
 import type {At, Draft, StepPaper} from '../step/step.ts'
 import {lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
@@ -9,10 +10,10 @@ import * as say from './wording.ts'
 function remedyWords(at: At, ruling: Ruling | undefined, days: Numbers): string {
   if (ruling?.by === 'court') return 'ทั้งนี้ เพื่อให้เป็นไปตามคำพิพากษาดังกล่าว'
   if (ruling?.by === 'commission')
-    return `หากไม่เห็นด้วยกับคำวินิจฉัยอุทธรณ์ ผู้ถูกลงโทษมีสิทธิฟ้องคดีต่อศาลปกครองสูงสุดภายใน ${days.supremeCourt} วัน ตามมาตรา 116 แห่ง${say.act}`
-  const appeal = `ต่อ ก.พ.ค. ภายใน ${days.appeal} วัน นับแต่วันทราบหรือถือว่าทราบคำสั่ง ตามมาตรา 114 แห่ง${say.act}`
+    return `หากไม่เห็นด้วยกับคำวินิจฉัยอุทธรณ์ ผู้ถูกลงโทษมีสิทธิฟ้องคดีต่อศาลปกครองสูงสุดภายใน ${days.supremeCourt} วัน ตามมาตรา 116 แห่ง${act}`
+  const appeal = `ต่อ ก.พ.ค. ภายใน ${days.appeal} วัน นับแต่วันทราบหรือถือว่าทราบคำสั่ง ตามมาตรา 114 แห่ง${act}`
   return basisOf(at) === 'nacc'
-    ? `ผู้ถูกลงโทษมีสิทธิฟ้องคดีต่อศาลปกครองภายใน ${days.court} วัน โดยไม่ต้องอุทธรณ์ ตามมาตรา 101 แห่ง${say.corruptionAct} หรือจะอุทธรณ์เฉพาะดุลพินิจในการกำหนดโทษ${appeal} ก็ได้`
+    ? `ผู้ถูกลงโทษมีสิทธิฟ้องคดีต่อศาลปกครองภายใน ${days.court} วัน โดยไม่ต้องอุทธรณ์ ตามมาตรา 101 แห่ง${corruptionAct} หรือจะอุทธรณ์เฉพาะดุลพินิจในการกำหนดโทษ${appeal} ก็ได้`
     : `ผู้ถูกลงโทษมีสิทธิอุทธรณ์${appeal}`
 }
 
@@ -52,7 +53,7 @@ export async function penaltyPaper(at: At, {details, words}: Draft<'penalty-orde
     opening: `ด้วย ${say.named(at)} ได้กระทำผิดวินัยในกรณีดังต่อไปนี้`,
     blocks: say.paragraphs(
       words,
-      `การกระทำดังกล่าวเป็น${say.offenceWords(details)} แห่ง${wealth ? say.corruptionAct : say.act}${leniency ? ` โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : ''}`,
+      `การกระทำดังกล่าวเป็น${say.offenceWords(details)} แห่ง${wealth ? corruptionAct : act}${leniency ? ` โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : ''}`,
       `${say.byVirtueOf(powerCited(at, serious, ruling !== undefined), grounds)} จึงให้${cancels}ลงโทษ${ordered.filter(Boolean).join(' ')}`,
       serious ? suspension && `คำสั่ง${citedAs(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้` : returnWords(at, effect),
       moneyWords(at, true),

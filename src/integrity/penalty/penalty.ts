@@ -1,19 +1,21 @@
 // The order of a penalty, also one that takes the place of another.
+
 import * as read from '../../platform/http/fields.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import {addYears, type Day} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
-import {basisOf, findingOf, isSerious, leftOn} from '../branch/basis.ts'
+import {act} from '../acts.ts'
+import {basisOf, findingOf, isSerious, isUncharged, leftOn, opinionOf} from '../branch/basis.ts'
 import type {Details, Effect, Penalty} from '../docket/details.ts'
 import {ever, last} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
-import {type At, type Draft, type Now, next, stepKind} from '../step/step.ts'
+import {type At, type Draft, type Now, stepKind} from '../step/step.ts'
 import {isGrave, isRipe, isSpared, lastRuling, owedToRuling, penaltiesFor, penaltyOf} from './course.ts'
 import {cutOf} from './cut.ts'
 import * as filing from './filing.ts'
 import {numbersOn} from './numbers.ts'
 import {penaltyPaper, powerCited} from './penalty.paper.ts'
-import {act, amountWords, offenceWords, penaltyWords, termsOf} from './wording.ts'
+import {amountWords, offenceWords, penaltyWords, termsOf} from './wording.ts'
 
 const {problemAt} = filing
 
@@ -36,9 +38,8 @@ export async function lastDayAfterLeaving(at: At): Promise<Day | null> {
 
 function sectionSoFar(now: Now): string {
   if (basisOf(now) === 'nacc-unusual-wealth') return '122'
-  const opinion = last(now, 'inquiry-reported')?.details.opinions.find(({accusedId}) => accusedId === now.who?.id)
   const others = [penaltyOf(now), last(now, 'charged'), findingOf(now)].map((step) => step?.details.section)
-  return [others[0], opinion?.section, ...others].find(Boolean) ?? ''
+  return [others[0], opinionOf(now)?.section, ...others].find(Boolean) ?? ''
 }
 
 const isMoney = (penalty: Penalty) => penalty === 'ตัดเงินเดือน' || penalty === 'ลดเงินเดือน'
@@ -103,11 +104,13 @@ export const penaltyOrdered = stepKind({
   about: 'accused',
   by: 'keep',
   signed: true,
-  when: (now) =>
-    next(
-      owedToRuling(now) === 'penalty-ordered' ||
-        (isRipe(now) && !isSpared(now) && last(now, 'resolved')?.details.guilt !== 'none'),
-    ),
+  when(now) {
+    if (owedToRuling(now) === 'penalty-ordered') return 'next'
+    const resolved = last(now, 'resolved')?.details
+    if (!isRipe(now) || isSpared(now) || isUncharged(now) || resolved?.guilt === 'none') return false
+    // he may think otherwise than the committee
+    return !resolved && !findingOf(now) && opinionOf(now)?.guilt === 'none' ? 'possible' : 'next'
+  },
   words: 'required',
   own: ['words'],
   asks,

@@ -1,12 +1,10 @@
 // The order of a penalty reaches the official. His days for an appeal count from then.
-import {facts, longDay, thai} from '../step/paper.ts'
+import {facts, longDay, pen, thai} from '../step/paper.ts'
 import {served, servingAsks, servingSays} from '../step/serving.ts'
 import {next, stepKind} from '../step/step.ts'
 import {isGone, owedToRuling, penaltyOf, servingOf} from './course.ts'
 import {citedAs} from './filing.ts'
 import {named, penaltyName} from './wording.ts'
-
-const pen = `(${' '.repeat(46)})`
 
 export const penaltyServed = stepKind({
   kind: 'penalty-served',

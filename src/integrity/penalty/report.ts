@@ -1,11 +1,12 @@
 // Every decision is reported to the ministry's อ.ก.พ. or to ก.พ., who may change it (s.103).
+import {act} from '../acts.ts'
 import {leftOn} from '../branch/basis.ts'
 import {penalties} from '../docket/details.ts'
 import type {Step} from '../docket/dossier.ts'
 import {last, stateOf} from '../docket/standing.ts'
 import {superiorOf} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, thai} from '../step/paper.ts'
+import {facts, matterOf, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'
 import {
   appealOf,
@@ -58,10 +59,10 @@ export const reportedUp = stepKind({
       form: 'letter',
       title: 'รายงานการดำเนินการทางวินัย',
       to: to === 'ocsc' ? 'เลขาธิการ ก.พ.' : `ประธาน อ.ก.พ.${ministry.startsWith('สำนัก') ? '' : 'กระทรวง'}${ministry}`,
-      opening: `ด้วยจังหวัดได้ดำเนินการทางวินัยแก่ ${say.named(at)} เสร็จแล้ว จึงขอรายงานตามมาตรา 103 แห่ง${say.act} พร้อมส่งสำเนาคำสั่งและสำนวนมาด้วย ดังนี้`,
+      opening: `ด้วยจังหวัดได้ดำเนินการทางวินัยแก่ ${say.named(at)} เสร็จแล้ว จึงขอรายงานตามมาตรา 103 แห่ง${act} พร้อมส่งสำเนาคำสั่งและสำนวนมาด้วย ดังนี้`,
       blocks: [
         facts({
-          เรื่องที่กล่าวหา: at.docket.title,
+          เรื่องที่กล่าวหา: matterOf(at),
           ผลการดำเนินการ: resultOf(at, decision),
           คำสั่งหรือหนังสือ: citedAs(decision),
           สั่งตาม: say.groundsWords(at).join(' และ'),

@@ -1,4 +1,5 @@
 // Keeps somebody from work while his case runs (s.101), and brings him back.
+import {act} from '../acts.ts'
 import {isSerious, leftOn} from '../branch/basis.ts'
 import {ever, isUndecided, stateOf, type Whose} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
@@ -47,11 +48,11 @@ export const suspended = stepKind({
         `และมีเหตุที่จะสั่ง คือ ${why}`,
         `${say.byVirtueOf('มาตรา 101', [])} จึง${titleOf(removed)}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี ${effect && filing.fromWords(effect)}`,
       ),
-      closing: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${say.act}`,
+      closing: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${act}`,
     }
   },
   async done(work, at, step) {
-    const said = {subject: titleOf(step.details.removed), cites: `มาตรา 101 แห่ง${say.act}`}
+    const said = {subject: titleOf(step.details.removed), cites: `มาตรา 101 แห่ง${act}`}
     return {orderId: await filing.enter(work, at, step, {...orderOf(step.details), ...said})}
   },
 })

@@ -1,6 +1,8 @@
 // What the papers of a decision say again and again.
+
 import {lines, type PaperBlock} from '../../platform/decision/index.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
+import {act} from '../acts.ts'
 import {basisOf, findingOf} from '../branch/basis.ts'
 import type {Details, Penalty} from '../docket/details.ts'
 import {ever, last} from '../docket/standing.ts'
@@ -8,9 +10,6 @@ import {thai, withPost} from '../step/paper.ts'
 import type {Now} from '../step/step.ts'
 import {isGrave, type Ruling} from './course.ts'
 import {citedAs} from './filing.ts'
-
-export const act = 'พระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
-export const corruptionAct = 'พระราชบัญญัติประกอบรัฐธรรมนูญว่าด้วยการป้องกันและปราบปรามการทุจริต พ.ศ. 2561'
 
 export const named = ({who}: Now): string => (who ? withPost(who) : '')
 

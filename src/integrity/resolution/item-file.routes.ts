@@ -1,4 +1,5 @@
 // The file of one accused, for those who decide on his item, and for that meeting only.
+
 import {itemBefore} from '../../committee/index.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import {fileById, filesForMany, sendFile} from '../../platform/files/index.ts'
@@ -11,6 +12,7 @@ import {dockets, dossierOf, stepRowsOf} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
 import {concernsOf} from '../docket/guard.ts'
 import {inWords, stepPaper, withPost} from '../step/paper.ts'
+import {unadmitted} from './admission.ts'
 import {unbarredDocketOf} from './item-file.store.ts'
 import {fileOf, itemFileAddress} from './resolution.ts'
 
@@ -32,7 +34,8 @@ async function openFile(ctx: Ctx, parts: Parts) {
   const who = dossier.accused.find(({id}) => id === sent?.accusedId)
   // a kinship that was entered a moment ago has set no bar yet
   const [why] = await concernsOf({db, today}, dossier, [caller.actor])
-  if (!who || why) throw notFound()
+  const [unsure] = await unadmitted(db, dossier, [caller.actor.accountId ?? ''])
+  if (!who || why || unsure) throw notFound()
   const seen = (step?: string) => {
     const after = {name: who.name, meeting: `${item.number}/${item.year}`, ...(step && {step})}
     return recordSeen(parts, caller, async (work) => dockets.tell(work, docket, 'viewed', {after}))

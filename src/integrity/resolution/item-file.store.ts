@@ -11,3 +11,18 @@ export const unbarredDocketOf = (db: Reader, ability: Ability, stepId: string) =
     .where('docketStep.id', '=', stepId)
     .where(notBarred(ability))
     .executeTakeFirst()
+
+/** When these accounts last got a password through a link or were tied anew, if that was after an instant. */
+export async function handOvers(db: Reader, accountIds: string[], since: string) {
+  const rows = await db
+    .selectFrom('event')
+    .innerJoin('account', 'account.id', 'event.subjectId')
+    .select(['event.id', 'account.id as accountId', 'account.name', 'account.accountName'])
+    .where('event.subject', '=', 'Account')
+    .where('event.subjectId', 'in', ['', ...accountIds])
+    .where('event.type', 'in', ['identity.account.link-used', 'identity.account.tied'])
+    .where('event.at', '>', since)
+    .orderBy('event.id')
+    .execute()
+  return [...new Map(rows.map((row) => [row.accountId, {...row, id: String(row.id)}])).values()]
+}

@@ -1,14 +1,19 @@
 // On a docket: where its matters stand in the province's อ.ก.พ. On an agenda item: the way to the accused's file.
+
 import {itemBefore, type Matter, mattersOf, peopleReached} from '../../committee/index.ts'
 import {can} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {PanelsFor} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import {dossierOf} from '../docket/docket.store.ts'
 import {stepAddress, stepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {isBarred} from '../docket/guard.ts'
+import {formAddress} from '../docket/people/people.ts'
 import type {Section} from '../docket/section.ts'
 import {ever} from '../docket/standing.ts'
+import {awaitingKeeper, memberAdmission, unadmitted} from './admission.ts'
+import {unbarredDocketOf} from './item-file.store.ts'
 import {answerIn, answerTo, itemFileAddress} from './resolution.ts'
 
 /** Whether the offer waits although no secretary may see it. */
@@ -35,6 +40,7 @@ export const beforeCommittee: Section = async ({parts: {db, clock}, caller, open
     const isRead = ever(whose, 'resolved').some(({details}) => details.resolutionId === item?.resolutionId)
     const unattended = await isUnattended({db, today: clock.today()}, opened, matter)
     const warning = unattended ? 'unattended' : isRead && answerTo(whose, step)?.details.late ? 'correctedLate' : null
+    const waiting = await awaitingKeeper({db, today: clock.today()}, opened, matter)
     rows.push({
       name: who.name,
       standing,
@@ -43,13 +49,20 @@ export const beforeCommittee: Section = async ({parts: {db, clock}, caller, open
       href:
         item && can(caller.ability, 'read', 'AgendaItem', item) ? `/meetings/${item.meetingId}/items/${item.id}` : null,
       warning: warning && t(`verdict.${warning}`),
+      admissions: waiting.map(({id, name}) => ({
+        text: t('verdict.toAdmit', {name}),
+        href: opened.allowed.assign ? formAddress(memberAdmission, opened.docket.id, id) : null,
+      })),
       place: unattended && opened.allowed.keep ? `${stepAddress(opened.docket.id, step.id)}/placing` : null,
     })
   }
   return rows.length === 0 ? null : {view: 'integrity/resolution/_standing', model: {rows}}
 }
 
-export const itemPanels: PanelsFor = async ({db, clock}, {ability}, {id}) => {
-  if (!(await itemBefore(db, ability, stepSubject, id, clock.today()))) return []
-  return [{view: 'integrity/resolution/_file', model: {href: itemFileAddress(id)}}]
+export const itemPanels: PanelsFor = async ({db, clock}, {ability, actor}, {id}) => {
+  const item = await itemBefore(db, ability, stepSubject, id, clock.today())
+  const docket = item && (await unbarredDocketOf(db, ability, item.sourceId ?? ''))
+  if (!docket) return []
+  const [unsure] = await unadmitted(db, await dossierOf(db, docket), [actor.accountId ?? ''])
+  return [{view: 'integrity/resolution/_file', model: {href: unsure ? null : itemFileAddress(id)}}]
 }

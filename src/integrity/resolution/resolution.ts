@@ -49,6 +49,7 @@ const inFile: readonly Step['kind'][] = [
   'charge-served',
   'heard',
   'inquiry-reported',
+  'inquiry-resumed',
   'sent-to-committee',
 ]
 

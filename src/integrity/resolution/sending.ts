@@ -1,13 +1,15 @@
 // The commander's letter that sends a case to the อ.ก.พ. (DP-20, DP-21).
+
 import {committeeOfProvince, offerSecret} from '../../committee/index.ts'
 import {lines, text} from '../../platform/decision/index.ts'
-import {awaitsDecision, type Basis, basisOf, needsResolution} from '../branch/basis.ts'
+import {act} from '../acts.ts'
+import {awaitsDecision, type Basis, basisOf, isUncharged, needsResolution, opinionOf} from '../branch/basis.ts'
 import type {Subcommittee} from '../docket/details.ts'
 import {stepSubject} from '../docket/docket.ts'
 import {last} from '../docket/standing.ts'
 import {powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, longDay, thai, withPost} from '../step/paper.ts'
+import {facts, longDay, matterOf, thai, withPost} from '../step/paper.ts'
 import {type At, type Now, possible, stepKind} from '../step/step.ts'
 import {subcommitteeKind} from './resolution.ts'
 
@@ -38,7 +40,7 @@ const matter = {
   kind: 'serious-discipline',
   title: 'การดำเนินการทางวินัย (ลับ)',
   background: 'รายละเอียดอยู่ในสำนวน ซึ่งผู้ร่วมพิจารณาเปิดอ่านได้ตั้งแต่มีหนังสือเชิญประชุมจนเลิกประชุม',
-  proposal: 'เพื่อพิจารณาตามมาตรา 97 แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551',
+  proposal: `เพื่อพิจารณาตามมาตรา 97 แห่ง${act}`,
 }
 
 export const sentToCommittee = stepKind({
@@ -48,7 +50,7 @@ export const sentToCommittee = stepKind({
   by: 'keep',
   signed: true,
   when(now) {
-    if (now.docket.kind !== 'complaint' || !awaitsDecision(now)) return false
+    if (now.docket.kind !== 'complaint' || !awaitsDecision(now) || isUncharged(now)) return false
     // he may think it serious although the inquiry does not
     return needsResolution(now) ? 'next' : possible(last(now, 'inquiry-ordered')?.details.serious)
   },
@@ -64,15 +66,15 @@ export const sentToCommittee = stepKind({
     return to === 'province' && !(await committeeAt(at)) ? refused('noCommittee') : []
   },
   async paper(at, {details, words}) {
-    const [{who, docket}, name] = [at, await nameOf(at, details.to)]
+    const [{who}, name] = [at, await nameOf(at, details.to)]
     const report = basisOf(at) === 'inquiry' ? last(at, 'inquiry-reported') : undefined
-    const opinion = report?.details.opinions.find(({accusedId}) => accusedId === who?.id)
+    const opinion = opinionOf(at)
     return {
       form: 'letter',
       title: `ขอให้ ${name} พิจารณาการดำเนินการทางวินัยอย่างร้ายแรง`,
       to: `ประธาน ${name}`,
       enclosed: 'สำนวนการดำเนินการทางวินัย จำนวน 1 ชุด',
-      opening: `ด้วย ${who && withPost(who)} ถูกกล่าวหาว่ากระทำผิดวินัยอย่างร้ายแรง เรื่อง ${docket.title} และ${reasons[basisOf(at)]}`,
+      opening: `ด้วย ${who && withPost(who)} ถูกกล่าวหาว่ากระทำผิดวินัยอย่างร้ายแรง ในเรื่อง ${matterOf(at)} และ${reasons[basisOf(at)]}`,
       blocks: [
         ...(report && opinion
           ? [
@@ -87,7 +89,7 @@ export const sentToCommittee = stepKind({
         text('จังหวัดพิจารณาแล้วมีความเห็น ดังนี้'),
         ...lines(words),
       ],
-      closing: `จึงเรียนมาเพื่อโปรดนำเสนอ ${name} พิจารณาตามมาตรา 97 แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551 ต่อไป`,
+      closing: `จึงเรียนมาเพื่อโปรดนำเสนอ ${name} พิจารณาตามมาตรา 97 แห่ง${act} ต่อไป`,
     }
   },
   async done(work, at, {id, details}) {

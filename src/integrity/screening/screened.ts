@@ -1,6 +1,8 @@
 // The first look at a complaint, with its five ends.
+
 import {heading, lines, type PaperBlock} from '../../platform/decision/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
+import {act} from '../acts.ts'
 import type {ScreeningEnd} from '../docket/details.ts'
 import {isUnscreened, last, statesIn} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
@@ -48,7 +50,7 @@ function proposalOf({accused}: At, end: ScreeningEnd, isPastGovernor: boolean): 
   const [title, proposal] = {
     ours: [
       'การรับเรื่องร้องเรียนไว้ดำเนินการ',
-      `รับเรื่องไว้สืบสวนหรือพิจารณาว่ากรณีมีมูลหรือไม่ ตามมาตรา 91 แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551${others.length > 0 ? rest : ''}`,
+      `รับเรื่องไว้สืบสวนหรือพิจารณาว่ากรณีมีมูลหรือไม่ ตามมาตรา 91 แห่ง${act}${others.length > 0 ? rest : ''}`,
     ],
     'other-commander': ['การส่งเรื่องร้องเรียนให้ผู้บังคับบัญชาผู้มีอำนาจ', `ส่งเรื่องให้${to}ดำเนินการตามอำนาจหน้าที่`],
     'anti-corruption': [

@@ -1,4 +1,5 @@
 // A matter, or the part of some of its accused, goes to somebody else: the letter, and the record that it arrived.
+
 import {lines} from '../../platform/decision/index.ts'
 import {findingOf} from '../branch/basis.ts'
 import type {Route} from '../docket/details.ts'
@@ -8,7 +9,7 @@ import type {AccusedTable} from '../docket/tables.ts'
 import {aboveGovernor, commanderOf, pastGovernor} from '../power/commander.ts'
 import {isOutside} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, longDay, thai, withPost} from '../step/paper.ts'
+import {facts, longDay, matterOf, pen, thai, withPost} from '../step/paper.ts'
 import {type At, type Now, next, possible, stepKind} from '../step/step.ts'
 import {isHisOwn} from './screened.ts'
 
@@ -110,7 +111,7 @@ export const sentOn = stepKind({
       title: titles[route],
       to,
       enclosed: 'สำเนาเรื่องและเอกสารที่เกี่ยวข้อง ซึ่งปกปิดชื่อผู้ร้องแล้ว',
-      opening: `ด้วยจังหวัดได้รับเรื่องร้องเรียน เรื่อง ${docket.title} เมื่อวันที่ ${longDay(docket.receivedOn)} พิจารณาแล้วเห็นว่าเป็นเรื่องที่อยู่ในหน้าที่และอำนาจของท่าน จึงขอส่งเรื่องมาพร้อมหนังสือนี้`,
+      opening: `ด้วยจังหวัดได้รับเรื่องร้องเรียน เรื่อง ${route === 'service' ? 'ความเดือดร้อนหรือการให้บริการ' : matterOf({...at, who: accused[0] ?? null})} เมื่อวันที่ ${longDay(docket.receivedOn)} พิจารณาแล้วเห็นว่าเป็นเรื่องที่อยู่ในหน้าที่และอำนาจของท่าน จึงขอส่งเรื่องมาพร้อมหนังสือนี้`,
       blocks: [
         ...lines(accused.map((who) => doneHere(at, who)).join('\n')),
         ...lines(words),
@@ -123,8 +124,6 @@ export const sentOn = stepKind({
 
 const unanswered = (now: Now) =>
   ever(now, 'sent-on').filter(({id}) => !ever(now, 'hand-over-received').some(({details}) => details.sentStepId === id))
-
-const pen = `(${' '.repeat(46)})`
 
 export const handOverReceived = stepKind({
   kind: 'hand-over-received',

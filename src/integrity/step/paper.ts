@@ -1,4 +1,5 @@
 // The paper of a step. It is drawn once, when the step is taken, and kept as it went out.
+
 import type {Reader} from '../../platform/db/database.ts'
 import {type PaperBlock, shownDocument} from '../../platform/decision/index.ts'
 import type {PaperForm} from '../../platform/documents/index.ts'
@@ -6,7 +7,8 @@ import {type Translate, translator} from '../../platform/messages/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {docketById, stepById} from '../docket/docket.store.ts'
 import {docketAddress} from '../docket/docket.ts'
-import type {Said} from '../docket/dossier.ts'
+import type {Dossier, Said} from '../docket/dossier.ts'
+import {ever, type Whose} from '../docket/standing.ts'
 import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
 import type {StepPaper} from './step.ts'
 
@@ -47,8 +49,8 @@ const decides = /^((รอง)?ผู้ว่าราชการ|หัวห
 /** Who signs, in rows: those of a committee two beside each other. */
 function signaturesOf(step: Signed, {form, to = '', signers = [], office}: KeptPaper) {
   const isSubmitted = step.typed !== null
-  const pen = [`(${' '.repeat(46)})`, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
-  const lines = step.signature === null ? pen : (JSON.parse(step.signature) as string[])
+  const unsigned = [pen, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
+  const lines = step.signature === null ? unsigned : (JSON.parse(step.signature) as string[])
   const alone = (above: string, lines: string[]) => ({beside: false, signers: [{above, lines}]})
   const above = form === 'letter' ? 'ขอแสดงความนับถือ' : ''
   const named: Signer[] = signers.map((lines) => ({above, lines}))
@@ -100,3 +102,18 @@ export const stepPaper: PaperForm = {
   draw: (_parts, db, stepId) => draw(db, stepId),
   unkept: async () => [],
 }
+
+/**
+ * What a paper that leaves the office calls the matter: the words of the appointing order, or else its category.
+ * Never its title, which the complainant may have written.
+ */
+export const matterOf = (whose: Whose & Pick<Dossier, 'docket'>): string =>
+  ever(whose, 'inquiry-ordered')
+    .at(-1)
+    ?.details.matter?.replace(/\s*\n\s*/g, ' ') ||
+  (whose.docket.category === 'other'
+    ? 'การปฏิบัติหน้าที่หรือความประพฤติของเจ้าหน้าที่'
+    : thai(`docket.category.${whose.docket.category}`))
+
+/** A name that is written in by hand. */
+export const pen = `(${' '.repeat(46)})`

@@ -5,6 +5,7 @@ import {show, wordsFor} from '../../../platform/http/page.ts'
 import type {Parts, Routes} from '../../../platform/slice.ts'
 import {assertUnchanged} from '../../../platform/with-events.ts'
 import type {Work} from '../../../platform/work.ts'
+import {memberAdmission} from '../../resolution/admission.ts'
 import {fieldOf, readAsks} from '../../step/step-form.ts'
 import {atWork} from '../../step/step-write.ts'
 import {changeDocket} from '../changing.ts'
@@ -19,7 +20,7 @@ import {formAddress, type PeopleForm, refuseAll} from './people.ts'
 const ofAccused = [accusation, outsider, removal, ownAdmission, correction]
 
 export function peopleRoutes(router: Routes, parts: Parts): void {
-  for (const form of [...ofAccused, assignment, reader, ending, admission, barring, recusal, lifting])
+  for (const form of [...ofAccused, assignment, reader, ending, admission, barring, recusal, lifting, memberAdmission])
     formRoute(router, {
       path: formAddress(form, ':id'),
       show: (ctx, given) => showForm(ctx, parts, form, given),
