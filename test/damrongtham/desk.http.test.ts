@@ -6,6 +6,7 @@ import {receiptHash} from '../../src/platform/door/receipt-code.ts'
 import {newId} from '../../src/platform/ids.ts'
 import type {Parts} from '../../src/platform/slice.ts'
 import {centreOffice, villager} from '../support/centre.ts'
+import {linkOffice} from '../support/links.ts'
 
 const reason = 'โทรแจ้งความคืบหน้า'
 const trailOf = async ({db}: Parts) => JSON.stringify(await db.selectFrom('eventPayload').selectAll().execute())
@@ -142,4 +143,13 @@ test("the head hides a third person's data in text, notes, joined letters and se
 
 test('what is hidden is text, whatever signs it has, and the longer phrase goes first', (t) => {
   t.is(hiderOf(['a.b(', 'คำมี', 'คำมี ใจเย็น'])('A.B( axb( คำมี ใจเย็น'), '[ปกปิด] axb( [ปกปิด]')
+})
+
+test('what is hidden leaves the page of the agency too', async (t) => {
+  const {head, contact, sorted} = await linkOffice(t)
+  const matter = await sorted()
+  const link = await matter.sent({what: 'น้ำเซาะถนนหน้าบ้านนายคำมี ใจเย็น'})
+  t.regex((await contact.get(link.address)).text, /คำมี/)
+  t.is((await head.post(`${matter.address}/hiding`, {phrases: 'คำมี ใจเย็น', reason})).status, 303)
+  t.notRegex((await contact.get(link.address)).text, /คำมี/)
 })

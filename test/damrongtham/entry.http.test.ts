@@ -15,6 +15,7 @@ test('a text alone is a matter: without name and place it is unnamed, and the de
   t.is((await officer.get(entry)).status, 200)
   const receipt = await officer.post(entry, {...least, what: `${'ไฟถนนดับ'.repeat(20)}\nมาสามเดือน`})
   t.regex(receipt.text, /1\/2570[\s\S]*(\w{4}-){4}\w{4}/)
+  t.notRegex(receipt.text, /\/tell/, 'the public page is closed')
   t.is(receipt.headers.get('cache-control'), 'no-store')
   const [row] = await rowsOf(office)
   t.like(row, {petitionerKind: 'unnamed', replyWay: 'page', district: null, receivedOn: '2027-01-15', state: 'new'})

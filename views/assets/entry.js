@@ -57,7 +57,11 @@ function showErrors(errors, title = form.dataset.wrong) {
     return made(
       'li',
       {},
-      made('a', {href: `#${input.id}`}, `${field.querySelector('label, legend').textContent}: ${text}`),
+      made(
+        'a',
+        {href: `#${input.id}`},
+        `${field.querySelector('label, legend').firstChild.textContent.trim() || field.querySelector('label').textContent}: ${text}`,
+      ),
     )
   })
   const attributes = {className: 'form-errors', role: 'alert', tabIndex: -1}

@@ -7,6 +7,7 @@ const [again, longest] = [20_000, 300_000]
 /** By key, what this page knows beside the store: `sent` with its receipt, or `signed-out`. */
 const news = new Map()
 const onItsWay = new Map()
+let latest = null
 
 const asked = (request) =>
   new Promise((resolve, reject) => {
@@ -102,6 +103,8 @@ function lineOf(matter) {
   })
   for (const each of line.querySelectorAll(`[data-when]:not([data-when="${state}"])`)) each.remove()
   line.dataset.state = state
+  // the next villager is not to read the codes of those before him
+  line.querySelector('details').open = key === latest
   return line
 }
 
@@ -126,6 +129,7 @@ function mend(matter) {
 /** The form hands over a matter, and hears in `done` how it went: `kept`, `lost`, or the server's answer. */
 async function take({detail: {matter, done}}) {
   const isKept = await inStore((store) => store.put(matter)).then(Boolean, () => false)
+  latest = matter.key
   const sending = send(matter)
   const late = new Promise((resolve) => isKept && setTimeout(resolve, 6000, {}))
   const {receipt, errors} = await Promise.race([sending, late])

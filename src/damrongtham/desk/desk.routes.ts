@@ -29,7 +29,7 @@ async function showDesk(ctx: Ctx, parts: Parts): Promise<void> {
     crumbs: [{label: t('desk.title'), href: null}],
     lead: t('desk.lead', {count: sum('count')}),
     add: keeps ? entryAddress : null,
-    outbox: keeps ? {entry: entryAddress, follow: followAt(ctx, parts)} : null,
+    outbox: keeps ? {entry: entryAddress, follow: await followAt(ctx, parts)} : null,
     tabs: centreTabs(ability, deskAddress, t),
     tiles: openStates.map((state) => ({
       state,

@@ -103,7 +103,7 @@ async function showEntry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     unfolded: given.values !== null || first.about !== '',
     alikeAddress,
     mobileChannel: mobileChannel ?? '',
-    outbox: {entry: entryAddress, follow: followAt(ctx, parts)},
+    outbox: {entry: entryAddress, follow: await followAt(ctx, parts)},
   }
   show(ctx, parts, 'damrongtham/entry/form', model, given.status)
 }

@@ -1,6 +1,7 @@
 // The slip that a petitioner takes home. Its code is not stored, so no address shows it again.
 import {showDocument} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
+import {doorsOf} from '../../platform/http/doors.ts'
 import {wordsFor} from '../../platform/http/page.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -9,8 +10,11 @@ import {matterAddress, matterNumber} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {entryAddress} from './entry.ts'
 
-export const followAt = (ctx: Ctx, {config}: Parts): string =>
-  `${config.publicUrl ?? `${ctx.protocol}://${ctx.host}`}/tell`
+/** Where the code is typed in; null while the office keeps its public page closed. */
+export async function followAt(ctx: Ctx, parts: Parts): Promise<string | null> {
+  const door = doorsOf(parts).find(({under}) => under === 'tell')
+  return (await door?.isOpen(parts)) ? `${parts.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`}/tell/follow` : null
+}
 
 /** It names neither him nor his matter: a slip is easily lost. */
 export async function showReceipt(ctx: Ctx, parts: Parts, matter: MatterTable, code: string | null): Promise<void> {
@@ -25,7 +29,7 @@ export async function showReceipt(ctx: Ctx, parts: Parts, matter: MatterTable, c
     number: matterNumber(matter),
     received: formatDay(matter.receivedOn, 'th', 'long'),
     code,
-    follow: followAt(ctx, parts),
+    follow: await followAt(ctx, parts),
   }
   const note = {text: wordsFor(ctx)(code ? 'desk.receipt.once' : 'desk.receipt.again'), href: null}
   await showDocument(ctx, parts, 'damrongtham/entry/receipt', page, [note])

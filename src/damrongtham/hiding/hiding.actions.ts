@@ -11,19 +11,29 @@ import type {Work} from '../../platform/work.ts'
 import {joinedTo} from '../joining/joining.store.ts'
 import {hideInLinks, linkTexts} from '../link/hidden.ts'
 import {searchTextOf} from '../matter/matter.actions.ts'
-import {matters, notes, notesOf} from '../matter/matter.store.ts'
-import {matterSubject, noteSubject} from '../matter/matter.ts'
-import type {MatterTable, NoteTable} from '../matter/tables.ts'
+import {matters} from '../matter/matter.store.ts'
+import {matterSubject} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {rewrite, type Written, writtenAbout} from './hiding.store.ts'
 import {fewestSigns, hiderOf, patternOf, signsOf} from './hiding.ts'
 
 export const longestPhrases = 2000
 
 const linesOf = (text: string | null | undefined) => (text ?? '').split('\n').filter(Boolean)
 
-/** The files of a matter and of its notes. */
+/** The files of a matter and of what was written about it. */
 export async function filesIn(db: Reader, id: string) {
-  const noteIds = (await notesOf(db, id)).map((note) => note.id)
-  return [...(await filesOfRecords(db, matterSubject, [id])), ...(await filesOfRecords(db, noteSubject, noteIds))]
+  const all = await filesOfRecords(db, matterSubject, [id])
+  for (const [subject, rows] of Map.groupBy(await writtenAbout(db, id), ({files}) => files))
+    if (subject)
+      all.push(
+        ...(await filesOfRecords(
+          db,
+          subject,
+          rows.map((row) => row.id),
+        )),
+      )
+  return all
 }
 
 function phraseProblems(phrases: readonly string[], texts: readonly string[]): Problem[] {
@@ -36,20 +46,23 @@ function phraseProblems(phrases: readonly string[], texts: readonly string[]): P
 }
 
 /**
- * Replaces phrases for good in a matter, the letters joined to it and their notes, and removes files. The trail says who
+ * Replaces phrases for good in a matter, the letters joined to it and what was written about them, and removes files. The trail says who
  * did it and why, never what stood there. @throws Refusal forbidden; invalid
  */
 export async function hideInMatter(work: Work, id: string, body: State['body']): Promise<void> {
   const main = await matters.held(work, id, 'settle', null)
-  const all = [{matter: main, own: await notesOf(work.db, id)}]
+  const all = [{matter: main, own: await writtenAbout(work.db, id)}]
   for (const joined of await joinedTo(work.db, work.ability, id))
     if (joined.state === 'joined')
-      all.push({matter: await matters.held(work, joined.id, 'settle', null), own: await notesOf(work.db, joined.id)})
+      all.push({
+        matter: await matters.held(work, joined.id, 'settle', null),
+        own: await writtenAbout(work.db, joined.id),
+      })
   const texts = all.flatMap(({matter, own}) => [
     matter.title,
     matter.what,
     matter.spot ?? '',
-    ...own.map(({words}) => words),
+    ...own.flatMap(({texts}) => texts.map(([, text]) => text)),
   ])
   texts.push(...(await linkTexts(work.db, id)))
   const input = z.object({
@@ -69,18 +82,19 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
   for (const fileId of new Set(given.fileIds)) await removeFile(work, fileId, reason)
 }
 
-async function hideIn(
-  work: Work,
-  matter: MatterTable,
-  own: NoteTable[],
-  hide: (text: string) => string,
-  reason: string,
-) {
+async function hideIn(work: Work, matter: MatterTable, own: Written[], hide: (text: string) => string, reason: string) {
   // the mark may be longer than what it stands for
-  const line = (text: string) => hide(text).slice(0, 255).trim()
-  const changes = {title: line(matter.title), what: hide(matter.what), spot: matter.spot && line(matter.spot)}
-  const touched = own.filter(({words}) => hide(words) !== words)
-  for (const note of touched) await notes.update(work, note, {words: hide(note.words)})
+  const hidden = (column: string, text: string) =>
+    column === 'title' || column === 'spot' ? hide(text).slice(0, 255).trim() : hide(text)
+  const {title, what, spot} = matter
+  const changes = {title: hidden('title', title), what: hide(what), spot: spot && hidden('spot', spot)}
+  const touched = own.filter(({texts}) => texts.some(([, text]) => hide(text) !== text))
+  for (const row of touched)
+    await rewrite(
+      work.db,
+      row,
+      row.texts.map(([column, text]) => [column, hidden(column, text)]),
+    )
   if (touched.length > 0 || differs(matter, changes))
     await matters.change(work, matter, {...changes, searchText: searchTextOf(changes)}, 'hidden', {reason})
 }
