@@ -34,6 +34,8 @@ document.addEventListener('input', ({target}) => {
 
 document.addEventListener('submit', ({target}) => {
   if (target.matches('[action="/sign-out"], [data-leaves]')) sessionStorage.clear()
+  // the form that is kept for the village bears the officer's name; matters that wait stay
+  if (target.matches('[action="/sign-out"]')) globalThis.caches?.delete('entry')
   for (const text of target.querySelectorAll(fields)) {
     if (sessionStorage.getItem(keyOf(text)) !== null) sessionStorage.setItem(`sent ${keyOf(text)}`, 'yes')
   }

@@ -1,4 +1,4 @@
-// Opens the form for a new matter without a line. What it answers with is put into the cache by `outbox.js`.
+// Opens the form for a new matter without a line. What it answers with is put into the cache by `outbox.page.js`.
 const [desk, entry] = ['/damrongtham', '/damrongtham/matters/new']
 const patience = 4000
 

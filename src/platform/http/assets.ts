@@ -49,11 +49,12 @@ function asset(name: string, body: Buffer): Asset {
   return {path, type, hash, body, encodings: alreadyCompressed.has(extension) ? null : encode(body)}
 }
 
-const standsAlone = (name: string) => name === 'theme.js' || name.endsWith('.worker.js')
+const standsAlone = (name: string) => name === 'theme.js' || /\.(worker|page)\.js$/.test(name)
 
 /**
  * The scripts of all pages as one module, each in a block of its own so that names cannot clash. `theme.js` alone runs
- * before the first paint, a worker runs apart from the page, and `sought.js` is shared.
+ * before the first paint, a worker runs apart from the page, a `.page.js` is fetched only by the pages that name it,
+ * and `sought.js` is shared.
  */
 function script(names: readonly string[]): string {
   const scripts = names.filter((name) => name.endsWith('.js') && !standsAlone(name) && name !== 'sought.js')

@@ -1,5 +1,5 @@
 // A matter that is typed is first kept on this device, then sent, and forgotten when the server has answered with its
-// number. It keeps one key through all attempts, so the server registers it once. The form itself is in `entry.js`.
+// number. It keeps one key through all attempts, so the server registers it once. The form itself is in `entry.page.js`.
 const box = document.querySelector('#outbox')
 const entry = box?.dataset.entry
 const [again, longest] = [20_000, 300_000]
@@ -174,8 +174,3 @@ async function begin() {
 }
 
 if (box) begin()
-
-// The kept form bears the officer's name. Matters that wait stay.
-document.addEventListener('submit', ({target}) => {
-  if (target.matches('[action="/sign-out"]')) globalThis.caches?.delete('entry')
-})

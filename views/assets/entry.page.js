@@ -1,4 +1,4 @@
-// The form for a new matter: shows earlier matters while one types, and hands what was typed to `outbox.js`.
+// The form for a new matter: shows earlier matters while one types, and hands what was typed to `outbox.page.js`.
 const form = document.querySelector('#entry')
 const made = (name, properties, ...children) => {
   const element = Object.assign(document.createElement(name), properties)
