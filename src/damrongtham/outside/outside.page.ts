@@ -43,7 +43,7 @@ export function waitingPage({system, systems, rows, total, after}: Read, given: 
     lead: t('outside.lead', {system, count: total}),
     system,
     total,
-    tabs: systems.map((name) => ({label: name, href: systemAddress(name), current: name === system})),
+    systems: systems.map((name) => ({label: name, href: systemAddress(name), current: name === system})),
     export: {href: systemAddress(system, '/export.xlsx'), count: total},
     menu: [link('outside.import.title', '/import', 'sheet'), link('outside.layout.title', '/columns', 'pencil')],
     action: after ? `${here}&after=${after}` : here,

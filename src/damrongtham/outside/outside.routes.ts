@@ -18,6 +18,7 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {receiveTable} from '../../platform/table/sent/sent.actions.ts'
 import {tableField} from '../../platform/table/sent/sent.page.ts'
 import {inWork} from '../../platform/work.ts'
+import {centreTabs} from '../desk/tabs.ts'
 import {matterAddress, matterCrumbs} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {chooseColumns, keepNumbers} from './outside.actions.ts'
@@ -65,7 +66,8 @@ async function showList(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     countWaiting(parts.db, ability, outside),
   ])
   const page = waitingPage({...names, rows, total, after}, given, wordsFor(ctx))
-  show(ctx, parts, 'damrongtham/outside/list', page, given.status)
+  const tabs = centreTabs(ability, outsideAddress, wordsFor(ctx))
+  show(ctx, parts, 'damrongtham/outside/list', {...page, tabs}, given.status)
 }
 
 /** A tick is the id of a matter with the version that was shown. Only numbers that he changed are written. */

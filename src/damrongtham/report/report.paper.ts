@@ -48,7 +48,7 @@ export function reportPaper(kind: (typeof papers)[number], read: Read, office: s
     signer: postOf(isMemo ? 'head-of-office' : 'governor', names),
     back: reportAddress(read.period),
     office,
-    tables: tablesOf(read.counts, t),
+    tables: tablesOf(read.counts, t).map((table, at) => ({...table, ownPage: at > 0})),
     notes: notesOf(read, t),
   }
 }

@@ -8,6 +8,7 @@ import {notFound} from '../../platform/refusal.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import {writeWorkbook} from '../../platform/sheets/write-workbook.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {centreTabs} from '../desk/tabs.ts'
 import {listsOn} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {agenciesPage, readAgencies} from './agencies.page.ts'
@@ -40,7 +41,9 @@ async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
     read.lists.places,
     least,
   )
-  show(ctx, parts, 'damrongtham/report/show', reportPage({...read, origins, least}, ctx.state.lang, wordsFor(ctx)))
+  const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
+  const tabs = centreTabs(caller.ability, reportsAddress, t)
+  show(ctx, parts, 'damrongtham/report/show', {...reportPage({...read, origins, least}, lang, t), tabs})
 }
 
 async function showPaper(ctx: Ctx, parts: Parts, kind: (typeof papers)[number]): Promise<void> {
