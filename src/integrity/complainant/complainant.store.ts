@@ -29,7 +29,13 @@ export const complainantsOf = (db: Reader, docketId: string) =>
   db.selectFrom('complainant').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
 
 export const complainantByReceipt = (db: Reader, receiptHash: string) =>
-  db.selectFrom('complainant').selectAll().where('receiptHash', '=', receiptHash).executeTakeFirst()
+  db
+    .selectFrom('complainant')
+    .innerJoin('docket', 'docket.id', 'complainant.docketId')
+    .selectAll('complainant')
+    .select('docket.reference')
+    .where('receiptHash', '=', receiptHash)
+    .executeTakeFirst()
 
 /** The open docket that began with this very letter; with an ability, only one that it keeps. */
 export async function docketOfLetter(db: Reader, letterHash: string, ability?: Ability): Promise<string | null> {

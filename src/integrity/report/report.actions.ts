@@ -1,13 +1,12 @@
 // What a complainant does himself, without an account.
 import {provinceUnit} from '../../compliance/index.ts'
-import {nobody} from '../../platform/access/actor.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {receivedNow} from '../../platform/door/office-hours.ts'
 import {newReceiptCode} from '../../platform/door/receipt-code.ts'
 import type {CleanedUpload} from '../../platform/files/clean/index.ts'
 import {conflict, notFound} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
-import type {Caller, Work} from '../../platform/work.ts'
+import type {Work} from '../../platform/work.ts'
 import {addComplainant, sealUnclean} from '../complainant/complainant.actions.ts'
 import {docketOfLetter} from '../complainant/complainant.store.ts'
 import {identityOf, withoutWriter} from '../complainant/complainant.ts'
@@ -21,9 +20,6 @@ import {guard} from '../docket/guard.ts'
 import {lockDocket} from '../docket/held.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {atWork, writeStep} from '../step/step-write.ts'
-
-/** In the trail he is the complainant, and nothing more. */
-export const asComplainant = (caller: Caller): Caller => ({...caller, actor: {...nobody, name: 'ผู้ร้อง'}})
 
 /** Begins a docket, unless an open one began with the same letter. Either way he gets a code of his own. */
 export async function sendLetter(work: Work, {keys, clock}: Parts, letter: Letter): Promise<{code: string}> {

@@ -1,12 +1,16 @@
 // What strangers are shown. Nothing here comes from a docket but its number, its day, and what was written for them.
 import type {Reader} from '../../platform/db/database.ts'
-import {mostAtOnce} from '../../platform/door/strangers-files.ts'
-import type {Visit} from '../../platform/door/visit.ts'
-import {acceptedFiles} from '../../platform/files/index.ts'
-import {type FieldDefinition, formModel} from '../../platform/http/form.ts'
+import {
+  addingForm,
+  type Following,
+  filesField,
+  type Sender,
+  type Sent,
+  strangersForm,
+} from '../../platform/door/door.ts'
+import type {FieldDefinition} from '../../platform/http/form.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import {refusedNotice} from '../../platform/identity/index.ts'
-import {newId} from '../../platform/ids.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {ComplainantTable} from '../complainant/tables.ts'
 import {letterFields, longest, namedField} from '../complaint/letter.ts'
@@ -16,23 +20,10 @@ import {ever} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {docketsOnWay} from './report.actions.ts'
 
-const formOf = (fields: FieldDefinition[], given: Given | null, t: Translate, submission: string | null = null) =>
-  formModel({fields, submission}, given?.values ?? {}, given?.problems ?? [], t)
-
 export function reportPage(office: string, ticket: string, given: Given, t: Translate) {
   const {matter, writer} = letterFields('publicReport', t)
-  const form = formOf([...matter, ...writer], given, t)
+  const form = strangersForm([...matter, ...writer], given, t)
   return {title: t('publicReport.title'), crumbs: [], office, ticket, form, refused: refusedNotice(given, t)}
-}
-
-export function codePage(given: Given, t: Translate) {
-  const field = {name: 'code', kind: 'text', label: 'publicReport.code.one', max: 60, autocomplete: 'off'} as const
-  return {
-    title: t('publicReport.follow'),
-    crumbs: [],
-    form: formOf([field], given, t),
-    refused: refusedNotice(given, t),
-  }
 }
 
 /** Five words for some thirty states: which of them it is would tell what becomes of an official. */
@@ -52,13 +43,10 @@ async function toldOn(db: Reader, way: DocketTable[], t: Translate) {
   )
 }
 
-export type Following = {sender: ComplainantTable; visit: Visit; megabytes: number}
-
-/** `sent`: which of its two forms came back. */
 export async function progressPage(
   db: Reader,
-  {sender, visit, megabytes}: Following,
-  sent: {form: 'words' | 'files' | null; given: Given},
+  {sender, visit, megabytes}: Following<ComplainantTable & Sender>,
+  sent: Sent,
   t: Translate,
 ) {
   const way = await docketsOnWay(db, sender.docketId)
@@ -70,20 +58,11 @@ export async function progressPage(
     namedField(t),
   ]
   const files: FieldDefinition[] = [
-    {
-      name: 'files',
-      kind: 'file',
-      label: 'publicReport.field.files',
-      help: 'publicReport.help.files',
-      values: {together: mostAtOnce(megabytes)},
-      multiple: true,
-      accept: acceptedFiles(),
-    },
+    filesField(megabytes),
     {name: 'showsWriter', kind: 'checkbox', label: 'publicReport.field.showsWriter', optional: true},
   ]
-  const givenTo = (form: string) => (sent.form === form ? sent.given : null)
   return {
-    title: t(visit.isNew ? 'publicReport.received' : 'publicReport.follow'),
+    title: t(visit.isNew ? 'door.received' : 'publicReport.follow'),
     crumbs: [],
     code: visit.isNew ? visit.code : null,
     reference: own.reference,
@@ -100,7 +79,7 @@ export async function progressPage(
     refused: refusedNotice(sent.given, t),
     isOpen: !isEnd(now.state),
     // what he typed comes back even when it can no longer be added
-    words: isEnd(now.state) && sent.form !== 'words' ? null : formOf(words, givenTo('words'), t, newId()),
-    files: formOf(files, givenTo('files'), t, newId()),
+    words: isEnd(now.state) && sent.form !== 'words' ? null : addingForm('words', words, sent, t),
+    files: addingForm('files', files, sent, t),
   }
 }
