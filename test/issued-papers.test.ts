@@ -57,7 +57,14 @@ async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: strin
   const forms = await Promise.all(parts.slices.flatMap(({sends}) => (sends ? [sends()] : [])))
   t.deepEqual(
     forms.flatMap((some) => some.map(({name}) => name)).sort(),
-    [...Object.keys(places), 'docket-paper', 'resolution-letter', 'service-link', ...ofTheCounter].sort(),
+    [
+      ...Object.keys(places),
+      'docket-paper',
+      'petitioner-letter',
+      'resolution-letter',
+      'service-link',
+      ...ofTheCounter,
+    ].sort(),
     'each kind of paper that goes out is read here',
   )
   const chief = await signedIn(parts, nobody, 'chief-auditor')

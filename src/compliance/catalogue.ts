@@ -24,5 +24,5 @@ export function catalogueOf({slices}: {slices: readonly Slice[]}): Catalogue {
 }
 
 /** The rules that judge a subject. */
-export const rulesOf = (catalogue: Catalogue, {subject}: JudgedSubject): Rule[] =>
-  [...catalogue.rules.values()].filter((rule) => rule.subject.name === subject.name)
+export const rulesOf = (catalogue: Catalogue, {subject, borrows}: JudgedSubject): Rule[] =>
+  [...catalogue.rules.values()].filter((rule) => rule.subject.name === subject.name || borrows?.includes(rule.id))

@@ -26,7 +26,7 @@ export async function judge(
 ): Promise<Found[]> {
   const {catalogue, asOf, calendar, numbers: officeParameters} = check
   const asked = {asOf, calendar, officeParameters, rules: rules.map(({id}) => id)}
-  const {evaluations, refused} = await evaluateMany(catalogue, subject.name, records, asked)
+  const {evaluations, refused} = await evaluateMany(catalogue, (rules[0]?.subject ?? subject).name, records, asked)
   for (const {id, problems} of refused) {
     const facts = problems.map(({field}) => field)
     check.parts.log.error({subject: subject.name, id, facts}, 'facts that cannot be')
@@ -52,6 +52,6 @@ function findingsOf(
     const rule = catalogue.rules.get(evaluation.rule)
     if (!of || !rule) return []
     const again = of.standing && againOn(periods.get(rule.id) ?? [], of.standing, of.event)
-    return [foundOf(rule, of.record, evaluation, again)]
+    return [{...foundOf(rule, of.record, evaluation, again), subject: subject.name}]
   })
 }

@@ -1,7 +1,6 @@
 import {sql} from 'kysely'
 import type {Ability} from '../platform/access/ability.ts'
 import type {Reader} from '../platform/db/database.ts'
-import type {Catalogue} from '../platform/rules/catalogue.ts'
 import type {Outcome} from '../platform/rules/rule.ts'
 import type {Slice} from '../platform/slice.ts'
 import {byUrgency} from './result.ts'
@@ -9,7 +8,7 @@ import type {Asked} from './result-list.store.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 /** The number of results of one rule in one unit with one outcome, among those a reader may know of. */
-export type ResultCount = {ruleId: string; unitId: string | null; outcome: Outcome; count: number}
+export type ResultCount = {subject: string; ruleId: string; unitId: string | null; outcome: Outcome; count: number}
 
 /** Every check counts its turns and every changed record leaves a mark. While both are the same, the counts are too. */
 const stampOf = (db: Reader) =>
@@ -48,7 +47,7 @@ export const knownCounts = (
   keptWhileUnchanged(db, ability, `counts ${among}`, async () => {
     const rows = await db
       .selectFrom('ruleResult')
-      .select(['ruleId', 'unitId', 'outcome', (select) => select.fn.countAll<number | string>().as('count')])
+      .select(['subject', 'ruleId', 'unitId', 'outcome', (select) => select.fn.countAll<number | string>().as('count')])
       .$if(among.length < byUrgency.length, (query) =>
         // an index has the urgent results together, and most are not urgent
         query.where(
@@ -58,7 +57,7 @@ export const knownCounts = (
         ),
       )
       .where(visibleResults(db, parts, ability))
-      .groupBy(['ruleId', 'unitId', 'outcome'])
+      .groupBy(['subject', 'ruleId', 'unitId', 'outcome'])
       .execute()
     return rows.map((row) => ({...row, count: Number(row.count)}))
   })
@@ -67,11 +66,10 @@ export const knownCounts = (
 export const countOf = (
   counts: readonly ResultCount[],
   {outcome, rules: among, unit, subject}: Omit<Asked, 'text'>,
-  {rules}: Catalogue,
 ): number =>
   counts
     .filter((each) => outcome === undefined || each.outcome === outcome)
     .filter((each) => among === undefined || among.includes(each.ruleId))
     .filter((each) => unit === undefined || each.unitId === unit)
-    .filter((each) => subject === undefined || rules.get(each.ruleId)?.subject.name === subject)
+    .filter((each) => subject === undefined || each.subject === subject)
     .reduce((sum, {count}) => sum + count, 0)

@@ -39,7 +39,7 @@ async function listAll(ctx: Ctx, parts: Parts): Promise<void> {
     ? rows.length > pageSize || from
       ? await countResults(parts.db, visible, asked, mostCounted + 1)
       : rows.length
-    : countOf(await knownCounts(parts.db, parts, ability), asked, catalogueOf(parts))
+    : countOf(await knownCounts(parts.db, parts, ability), asked)
   const named = filter.unit ? await unitNames(parts.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
   const reading = readingOf(parts, ability, ctx.state.lang)

@@ -3,6 +3,7 @@ import type {Rule} from '../platform/rules/rule.ts'
 import type {JudgedSubject} from '../platform/slice.ts'
 import type {Day} from '../platform/thai/day.ts'
 import {inWork} from '../platform/work.ts'
+import {rulesOf} from './catalogue.ts'
 import {forgetPending, keepCheckState, pendingOf, takeTurn} from './check.store.ts'
 import {
   type Check,
@@ -78,9 +79,9 @@ const keepStanding =
 /** Removes results of rules that are no longer in the catalogue, or of a subject that nobody judges any more. */
 async function forgetRules(check: Check): Promise<void> {
   const {parts, catalogue, asOf} = check
-  const judged = new Set(judgedOf(parts.slices).map(({subject}) => subject.name))
+  const judged = new Map(judgedOf(parts.slices).map((each) => [each.subject.name, rulesOf(catalogue, each)]))
   for (const pair of await judgedPairs(parts.db)) {
-    if (judged.has(pair.subject) && catalogue.rules.get(pair.ruleId)?.subject.name === pair.subject) continue
+    if (judged.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
     for (let left = true; left; ) {
       const {changed} = await step(check, async (work) => {
         const gone = await resultsOfPair(work.db, pair, resultsInOne)

@@ -3,10 +3,16 @@ import {canSome} from '../platform/access/ability.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {counter} from './counter/counter.ts'
+import {docketListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {deskAddress, matterSubject} from './matter/matter.ts'
 import {layouts} from './outside/outside.store.ts'
+import {tellDoor} from './tell/tell.door.ts'
+import {judgedMatters} from './telling/judged.ts'
+import {resultListener} from './telling/listener.ts'
+
+const tellingTasks = later(async () => (await import('./telling/my-work.ts')).tellingTasks)
 
 export const damrongtham: Slice = {
   name: 'damrongtham',
@@ -20,8 +26,11 @@ export const damrongtham: Slice = {
     ...link.linkNav,
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
+  door: {...tellDoor, read: async () => (await import('./tell/tell.routes.ts')).tellRoutes},
   records: {...matterRecords, ...layouts.record, ...counter.records, ...link.linkRecords},
-  listeners: [
+  listeners: (parts) => [
+    docketListener(parts),
+    resultListener,
     ...counter.listeners,
     ...link.linkListeners,
     {hears: [matterSubject], listen: later(async () => (await import('./report/standing.store.ts')).keepStandings)},
@@ -31,12 +40,17 @@ export const damrongtham: Slice = {
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
       ? (await import('./report/agencies.page.ts')).riskPanels(parts, caller, of, lang)
       : link.linkPanels(parts, caller, of, lang),
-  judged: [...counter.judged, link.judgedLink],
+  judged: [...counter.judged, link.judgedLink, judgedMatters],
   offers: counter.offers,
   tiles: link.linkTiles,
-  tasks: async (...asked) => (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked)])).flat(),
+  tasks: async (...asked) =>
+    (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),
   jobs: link.linkJobs,
   papers: link.linkPapers,
-  sends: async () => [...(await counter.sends()), await link.linkLetter()],
+  sends: async () => [
+    ...(await counter.sends()),
+    await link.linkLetter(),
+    (await import('./telling/letter.ts')).tellingLetter,
+  ],
   demo: async (parts) => (await import('./demo.ts')).demo(parts),
 }

@@ -2,6 +2,7 @@ import type {DefinePages} from '../platform/slice.ts'
 import {consumerRoutes} from './consumer/consumer.routes.ts'
 import {deskRoutes} from './desk/desk.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
+import {handoverRoutes} from './handover/handover.routes.ts'
 import {hidingRoutes} from './hiding/hiding.routes.ts'
 import {joiningRoutes} from './joining/joining.routes.ts'
 import {linkRoutes} from './link/link.routes.ts'
@@ -11,6 +12,8 @@ import {outsideRoutes} from './outside/outside.routes.ts'
 import {permissionRoutes} from './permission/permission.routes.ts'
 import {petitionerRoutes} from './petitioner/petitioner.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
+import {sortingRoutes} from './sorting/sorting.routes.ts'
+import {tellingRoutes} from './telling/telling.routes.ts'
 
 export const routes: DefinePages = (router, parts) => {
   deskRoutes(router, parts)
@@ -25,4 +28,7 @@ export const routes: DefinePages = (router, parts) => {
   consumerRoutes(router, parts)
   permissionRoutes(router, parts)
   linkRoutes(router, parts)
+  sortingRoutes(router, parts)
+  handoverRoutes(router, parts)
+  tellingRoutes(router, parts)
 }

@@ -5,12 +5,16 @@ import {petitionerSection, relatedSection} from './desk/desk.sections.ts'
 import {linkSection} from './link/link.section.ts'
 import type {Section} from './matter/section.ts'
 import {outsideSection} from './outside/outside.page.ts'
+import {sortingSection} from './sorting/sorting.ts'
+import {tellingSection} from './telling/telling.page.ts'
 
 export const sections: Section[] = [
   // desk
   petitionerSection,
   relatedSection,
   // sorting and telling
+  sortingSection,
+  tellingSection,
   // service link
   linkSection,
   // consumers

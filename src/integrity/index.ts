@@ -9,12 +9,21 @@ import {complaintsAddress, disciplineMatter} from './docket/docket.ts'
 import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
 import {judgedDockets, judgedRecords} from './judged/judged.ts'
+import {subjects} from './judged/subjects.ts'
 import {ownTiles} from './own/own.tiles.ts'
 import {reportDoor} from './report/report.door.ts'
 import {matterListener} from './resolution/listener.ts'
 import {matterTies} from './resolution/withheld.ts'
 import {mayCount, statisticsAddress} from './statistics/statistics.ts'
 import {integrityTies} from './ties.ts'
+
+export type {Handed} from './centre/centre.ts'
+export {categories, desks, docketSubject} from './docket/docket.ts'
+
+export const complaintSubject = subjects.complaint
+export const takeFromCentre = later(async () => (await import('./centre/centre.ts')).takeFromCentre)
+export const newsForCentre = later(async () => (await import('./centre/centre.ts')).newsForCentre)
+export const partForCentre = later(async () => (await import('./centre/centre.ts')).partForCentre)
 
 export const integrity: Slice = {
   name: 'integrity',

@@ -5,6 +5,7 @@ import {show, wordsFor} from '../../platform/http/page.ts'
 import {panelsOf} from '../../platform/panels.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
+import {showHandedOver} from '../handover/handover.routes.ts'
 import {sections} from '../sections.ts'
 import {matterPage} from './matter.page.ts'
 import {notesOf} from './matter.store.ts'
@@ -12,7 +13,10 @@ import {matterAddress, matterSubject, noteSubject} from './matter.ts'
 import {openMatter} from './opened.ts'
 
 export function matterRoutes(router: Routes, parts: Parts): void {
-  router.get(matterAddress(':id'), (ctx) => showMatter(ctx as Ctx, parts))
+  router.get(
+    matterAddress(':id'),
+    async (ctx) => (await showHandedOver(ctx as Ctx, parts)) || showMatter(ctx as Ctx, parts),
+  )
 }
 
 async function showMatter(ctx: Ctx, parts: Parts): Promise<void> {

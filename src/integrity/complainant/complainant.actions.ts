@@ -24,6 +24,8 @@ type Sending = {
   namesGovernor: boolean
   letterHash: string
   code?: string
+  /** Of a code that he was given elsewhere. */
+  receiptHash?: string
 }
 
 /** @returns the id of the sending */
@@ -34,7 +36,7 @@ export function addComplainant(work: Work, keys: Keys, docket: DocketTable, send
     identitySealed: identity && sealIdentity(keys, id, identity),
     wantsSecrecy: Number(sending.wantsSecrecy),
     namesGovernor: Number(sending.namesGovernor),
-    receiptHash: code === undefined ? null : receiptHash(keys, code),
+    receiptHash: code === undefined ? (sending.receiptHash ?? null) : receiptHash(keys, code),
     letterHash: sending.letterHash,
   }
   return complainants.add(work, row, 'complainant-sealed', {unitId: docket.unitId}, id)

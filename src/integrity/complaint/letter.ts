@@ -64,8 +64,10 @@ export function textsOf(letter: Letter) {
   }
 }
 
+type Worded = 'title' | 'against' | 'named' | 'what' | 'whenWhere' | 'evidence' | 'witnesses'
+
 /** The same for the same words about the same people, whoever signs them and however they are spaced. */
-export function letterHashOf(keys: Keys, letter: Letter, ...more: unknown[]): string {
+export function letterHashOf(keys: Keys, letter: Pick<Letter, Worded>, ...more: unknown[]): string {
   const {title, against, named, what, whenWhere, evidence, witnesses} = letter
   const texts = [title, against, what, whenWhere, evidence, witnesses].map((text) => text?.replace(/\s/g, ''))
   return blindIndex(keys, 'complaint', JSON.stringify([texts, named, more]))

@@ -12,6 +12,9 @@ import type {FieldDefinition} from '../../platform/http/form.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import {refusedNotice} from '../../platform/identity/index.ts'
 import type {Translate} from '../../platform/messages/index.ts'
+import {readSetting} from '../../platform/settings/index.ts'
+import type {Day} from '../../platform/thai/day.ts'
+import {newsForCentre} from '../centre/centre.ts'
 import type {ComplainantTable} from '../complainant/tables.ts'
 import {letterFields, longest, namedField} from '../complaint/letter.ts'
 import {dossiersOf} from '../docket/docket.store.ts'
@@ -43,10 +46,15 @@ async function toldOn(db: Reader, way: DocketTable[], t: Translate) {
   )
 }
 
+/** His code now opens the centre's page as well. */
+const isAtCentre = async (db: Reader, docketId: string, today: Day): Promise<boolean> =>
+  (await readSetting(db, 'centre.open', today)) === 'on' && (await newsForCentre({db}, [docketId]))[0]?.isSent === true
+
 export async function progressPage(
   db: Reader,
   {sender, visit, megabytes}: Following<ComplainantTable & Sender>,
   sent: Sent,
+  today: Day,
   t: Translate,
 ) {
   const way = await docketsOnWay(db, sender.docketId)
@@ -75,6 +83,7 @@ export async function progressPage(
       text: t('publicReport.elsewhere.where'),
       items: [],
     },
+    atCentre: progress === 'sentOn' && now === own && (await isAtCentre(db, own.id, today)),
     told: await toldOn(db, way, t),
     refused: refusedNotice(sent.given, t),
     isOpen: !isEnd(now.state),

@@ -29,7 +29,7 @@ export function reportRoutes(router: Routes, parts: Parts): void {
     },
     senderOf: complainantByReceipt,
     async showProgress(ctx, following, sent) {
-      const page = await progressPage(parts.db, following, sent, wordsFor(ctx))
+      const page = await progressPage(parts.db, following, sent, parts.clock.today(), wordsFor(ctx))
       show(ctx, parts, 'integrity/report/progress', page, sent.given.status)
     },
     forms: {

@@ -1,9 +1,11 @@
 // Files sent together with a form, none of which is stored twice.
 import {createHash} from 'node:crypto'
 import type {Upload} from '../http/context.ts'
+import type {Parts} from '../slice.ts'
 import type {Work} from '../work.ts'
-import {type NewFile, storeFile} from './file.actions.ts'
+import {fileName, type NewFile, storeFile, wholeFile} from './file.actions.ts'
 import {filesOfRecords} from './file.store.ts'
+import type {FileTable} from './tables.ts'
 
 /** `earlier`: other records of the same subject that belong to the same matter. */
 type Owner = {subject: string; subjectId: string; unitId: string | null; earlier?: readonly string[]} & Pick<
@@ -37,6 +39,15 @@ export async function attachAll(
     attached.kept += 1
   }
   return attached
+}
+
+/** Stored files as if they were sent again, for another record; one at a time in memory. */
+export async function* uploadsFrom(
+  parts: Pick<Parts, 'db' | 'keys'>,
+  files: readonly FileTable[],
+): AsyncIterable<Upload> {
+  for (const file of files)
+    yield {field: 'files', name: fileName(parts, file), bytes: Buffer.from((await wholeFile(parts, file.id)).buffer)}
 }
 
 /** The message after sending, which mentions files that were there already. */

@@ -4,7 +4,7 @@ import {inWork} from '../work.ts'
 import {forgetFiles} from './file.actions.ts'
 import {expiredFiles} from './file.store.ts'
 
-export {type Attached, attachAll, saidOf, uploadsOf} from './attachments.ts'
+export {type Attached, attachAll, saidOf, uploadsFrom, uploadsOf} from './attachments.ts'
 export {fileContent, fileName, type NewFile, removeFile, storeFile, wholeFile} from './file.actions.ts'
 export {fileSize, filesFor, filesForMany, type ShownFile} from './file.page.ts'
 export {fileById, filesOfRecord, filesOfRecords} from './file.store.ts'

@@ -10,6 +10,8 @@ import type {Facts, Subject} from './subject.ts'
 /** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
 export type JudgedSubject = {
   subject: Subject
+  /** Rules of one other subject that judge these records too, by their ids. It has their facts, and no rules of its own. */
+  borrows?: readonly string[]
   /** Its name in abilities and in the trail, such as `Official`. */
   record: string
   /**

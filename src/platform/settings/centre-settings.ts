@@ -1,5 +1,7 @@
 // The settings of the Damrongtham centre. Its lists begin as those that other provinces' centres use.
 export const centreSettings = {
+  'centre.open': {kind: 'switch', default: 'off'},
+  'centre.hrTopics': {kind: 'list', default: ['การใช้อำนาจของเจ้าหน้าที่รัฐ'] as string[], max: 60},
   'centre.channels': {
     kind: 'list',
     default: [

@@ -1,0 +1,88 @@
+import {type Handed, takeFromCentre} from '../../integrity/index.ts'
+import {filesOfRecords, removeFile, uploadsFrom} from '../../platform/files/index.ts'
+import {conflict} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import type {Work} from '../../platform/work.ts'
+import {placeOf} from '../matter/matter.page.ts'
+import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
+import {matterNumber, matterSubject, noteSubject} from '../matter/matter.ts'
+import {identityOf} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
+import {thai} from '../telling/telling.ts'
+import {handovers} from './handover.store.ts'
+import {type Handover, mayHandOver} from './handover.ts'
+
+const emptied = {
+  state: 'handed-over',
+  title: '',
+  what: '',
+  searchText: '',
+  nature: 'complaint',
+  topic: null,
+  importance: null,
+  urgent: 0,
+  district: null,
+  subdistrict: null,
+  spot: null,
+  petitionerKind: 'secret',
+  replyWay: 'none',
+  mayShare: 0,
+  agencyId: null,
+  joinedToId: null,
+  aboutId: null,
+} as const
+
+/** Moves a matter, with those joined to it, into a new docket. @throws Refusal not-found; forbidden; conflict */
+export async function handOver(work: Work, parts: Parts, id: string, {version, ...given}: Handover): Promise<void> {
+  const matter = await matters.held(work, id, 'keep', version)
+  if (!mayHandOver(matter)) throw conflict('handover.problem.notNow')
+  const all = [await contentOf(work, parts, matter)]
+  for (const joined of await joinedTo(work.db, id))
+    all.push(await contentOf(work, parts, await matters.locked(work, joined.id, null)))
+  const {docketId, complainantIds} = await takeFromCentre(work, parts, {
+    ...given,
+    unitId: matter.unitId,
+    number: matterNumber(matter),
+    centreOn: matter.receivedOn,
+    matters: all.map(({handed}) => handed) as [Handed],
+  })
+  for (const [at, {row, petitioner, written, files}] of all.entries()) {
+    for (const file of files) await removeFile(work, file.id)
+    for (const telling of await tellingsOf(work.db, [row.id])) await tellings.remove(work, telling, 'emptied')
+    for (const note of written) await notes.remove(work, note, 'emptied')
+    await petitioners.update(work, petitioner, {identitySealed: null, nameIndex: null, phoneIndex: null})
+    const tie = {docketId, complainantId: complainantIds[at] ?? null, handedOn: work.today, toldOn: row.toldOn}
+    await handovers.insert(work, {matterId: row.id, ...tie})
+    await matters.update(work, row, emptied)
+    matters.tell(work, row, 'handed-over')
+  }
+}
+
+async function contentOf({db}: Work, {keys}: Parts, row: MatterTable) {
+  const [petitioner, written] = [await petitionerOf(db, row.id), (await notesOf(db, row.id)).reverse()]
+  const noteIds = written.map(({id}) => id)
+  const files = [
+    ...(await filesOfRecords(db, matterSubject, [row.id])),
+    ...(await filesOfRecords(db, noteSubject, noteIds)),
+  ]
+  const identity = identityOf(keys, petitioner)
+  const handed: Handed = {
+    title: row.title,
+    what: row.what,
+    whenWhere: placeOf(row) || null,
+    added: written.flatMap(({kind, words}) => (kind === 'added' ? words : [])),
+    noted: written
+      .filter(({kind}) => kind !== 'added')
+      .map(({kind, onDay, words}) => {
+        const values = {kind: thai(`matter.kind.${kind}`), day: formatDay(onDay, 'th', 'short')}
+        return `${thai('handover.noted', values)}\n${words}`
+      }),
+    identity: identity && {...identity, nationalId: null},
+    wantsSecrecy: row.petitionerKind === 'secret',
+    receiptHash: petitioner.receiptHash,
+    files: uploadsFrom({db, keys}, files),
+  }
+  return {row, petitioner, written, files, handed}
+}

@@ -1,0 +1,82 @@
+// What a petitioner does himself, without an account.
+import type {z} from 'zod'
+import {provinceUnit} from '../../compliance/index.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {receivedNow} from '../../platform/door/office-hours.ts'
+import type {Upload} from '../../platform/http/context.ts'
+import {conflict, notFound} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {addDays} from '../../platform/thai/day.ts'
+import {differs} from '../../platform/with-events.ts'
+import type {Work} from '../../platform/work.ts'
+import {addNote, beginMatter} from '../matter/matter.actions.ts'
+import {matters} from '../matter/matter.store.ts'
+import {isOpen} from '../matter/matter.ts'
+import {indexesOf} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {writeHelped} from '../telling/telling.actions.ts'
+import {thai} from '../telling/telling.ts'
+import {matterById, openUnder} from './tell.store.ts'
+import type {answerInput, Told} from './tell.ts'
+
+const sameLetterDays = 30
+
+/** The same letter from the same sender is joined to the first at once. Either way he gets a code of his own. */
+export async function sendMatter(work: Work, parts: Parts, told: Told): Promise<{code: string}> {
+  const unitId = await provinceUnit(work.db)
+  if (unitId === null) throw notFound()
+  const {title, what, place, spot, petitionerKind, replyWay, name, phone, address} = told
+  const where = {district: place?.district ?? null, subdistrict: place?.subdistrict ?? null, spot}
+  const said = {what, ...where, petitionerKind, replyWay, mayShare: Number(told.mayShare)}
+  const identity = petitionerKind === 'unnamed' ? null : {name, phone, address, email: null}
+  const arrival = {unitId, receivedOn: await receivedNow(work.db, parts.clock), channel: thai('tell.channel')}
+  const entry = {...arrival, ...said, title, nature: 'complaint' as const, urgent: 0}
+  const {matter, code} = await beginMatter(work, parts, entry, {identity})
+  const same = {...said, ...indexesOf(parts.keys, told)}
+  const earlier = (await openUnder(work.db, title, addDays(work.today, -sameLetterDays))).find(
+    (other) => other.id !== matter.id && !differs(other, same),
+  )
+  const first = earlier && (await matters.locked(work, earlier.id, null))
+  if (first && isOpen(first))
+    await matters.change(work, matter, {state: 'joined', joinedToId: first.id, toldOn: first.toldOn}, 'sent-again')
+  return {code}
+}
+
+/** His own matter, and then each that the one before was joined to. */
+export async function mattersOnWay(db: Reader, own: MatterTable): Promise<MatterTable[]> {
+  const way = [own]
+  for (let id = own.joinedToId; id !== null && !way.some((matter) => matter.id === id); ) {
+    const matter = await matterById(db, id)
+    way.push(matter)
+    id = matter.joinedToId
+  }
+  return way
+}
+
+/** The matter in which his own is dealt with now, locked. */
+async function current(work: Work, id: string): Promise<MatterTable> {
+  const way = await mattersOnWay(work.db, await matterById(work.db, id))
+  return matters.locked(work, way.at(-1)?.id ?? id, null)
+}
+
+/** @throws Refusal conflict: it has ended, or is no longer the centre's */
+export async function addToMatter(
+  work: Work,
+  parts: Parts,
+  id: string,
+  words: string,
+  uploads: readonly Upload[] = [],
+) {
+  const matter = await current(work, id)
+  if (!isOpen(matter)) throw conflict('tell.problem.ended')
+  await addNote(work, parts, matter, {kind: 'added', words, uploads, onDay: await receivedNow(work.db, parts.clock)})
+}
+
+/** Unless all is well, his answer waits for the centre as anything else that he adds. @throws Refusal conflict */
+export async function answer(work: Work, parts: Parts, id: string, {helped, comment}: z.output<typeof answerInput>) {
+  const matter = await current(work, id)
+  await writeHelped(work, matter, helped)
+  if (helped === 'yes' && comment === null) return
+  const words = [thai(`matter.helped.${helped}`), comment].filter(Boolean).join('\n')
+  await addNote(work, parts, matter, {kind: 'added', words})
+}

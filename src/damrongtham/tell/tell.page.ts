@@ -1,0 +1,101 @@
+// What strangers are shown. Nothing here comes from a matter but its number, days and agency, and what was written for them.
+import {numberInForce} from '../../compliance/index.ts'
+import {officeNames} from '../../platform/decision/index.ts'
+import {
+  addingForm,
+  type Following,
+  filesField,
+  type Sender,
+  type Sent,
+  strangersForm,
+} from '../../platform/door/door.ts'
+import type {FieldDefinition} from '../../platform/http/form.ts'
+import type {Given} from '../../platform/http/form-route.ts'
+import {refusedNotice} from '../../platform/identity/index.ts'
+import type {Translate} from '../../platform/messages/index.ts'
+import {readSettings} from '../../platform/settings/index.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {addDays} from '../../platform/thai/day.ts'
+import {listsOn} from '../lists.ts'
+import {isOpen} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {worded} from '../telling/telling.form.ts'
+import {closingWords} from '../telling/telling.page.ts'
+import {notesOfKind, resultOf} from '../telling/telling.store.ts'
+import {helpedAnswers, longest, tellingRule} from '../telling/telling.ts'
+import {mattersOnWay} from './tell.actions.ts'
+import {tellFields} from './tell.ts'
+
+const settingsOf = ({db, clock}: Parts) => readSettings(db, ['office.name', 'report.open'], clock.today())
+
+export async function tellPage(parts: Parts, ticket: string, given: Given, t: Translate) {
+  const [lists, setting] = await Promise.all([listsOn(parts.db, parts.clock.today()), settingsOf(parts)])
+  return {
+    title: t('tell.title'),
+    crumbs: [],
+    office: setting('office.name'),
+    hasReport: setting('report.open') === 'on',
+    ticket,
+    form: strangersForm(tellFields(lists, t), {...given, values: given.values ?? {replyWay: 'page'}}, t),
+    refused: refusedNotice(given, t),
+  }
+}
+
+async function standing(parts: Parts, way: MatterTable[]) {
+  const {db} = parts
+  const now = way.at(-1) as MatterTable
+  const isUntold = isOpen(now) && way.every(({toldOn}) => toldOn === null) && now.replyWay !== 'none'
+  const ids = way.map(({id}) => id)
+  const [told, closing, result, days, names] = await Promise.all([
+    notesOfKind(db, ids, ['told']),
+    closingWords(parts, now),
+    resultOf(db, now.id),
+    isUntold ? numberInForce(parts, db, tellingRule, now.receivedOn) : null,
+    now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(parts, db, now.agencyId) : null,
+  ])
+  return {
+    agency: names?.unit ?? null,
+    dueOn: days === null ? null : addDays(now.receivedOn, days),
+    closedOn: now.closedOn,
+    told: told.map(({onDay, words}) => ({onDay, words})),
+    closing: told.some(({words}) => words === closing) ? null : closing,
+    isAsked: result !== undefined && (result.helped === null || result.helped === 'unreached'),
+  }
+}
+
+const nothing = {agency: null, dueOn: null, closedOn: null, told: [], closing: null, isAsked: false}
+
+export async function progressPage(parts: Parts, following: Following<MatterTable & Sender>, sent: Sent, t: Translate) {
+  const {sender, visit, megabytes} = following
+  const way = await mattersOnWay(parts.db, sender)
+  const now = way.at(-1) as MatterTable
+  const isHandedOver = now.state === 'handed-over'
+  const {isAsked, ...stands} = isHandedOver ? nothing : await standing(parts, way)
+  const progress = now.state === 'closed' && now.outcome ? now.outcome : now.state
+  const words: FieldDefinition[] = [{name: 'words', kind: 'textarea', label: 'tell.field.words', max: longest}]
+  const helped: FieldDefinition[] = [
+    {name: 'helped', kind: 'radios', label: 'tell.field.helped', options: worded('matter.helped', helpedAnswers, t)},
+    {name: 'comment', kind: 'textarea', label: 'tell.field.comment', max: longest, rows: 3, optional: true},
+  ]
+  // what he typed comes back even when it can no longer be kept
+  const form = (name: string, fields: FieldDefinition[], isOffered: boolean) =>
+    isOffered || (sent.form === name && sent.given.values) ? addingForm(name, fields, sent, t) : null
+  return {
+    title: t(visit.isNew ? 'door.received' : 'tell.follow'),
+    crumbs: [],
+    code: visit.isNew ? visit.code : null,
+    reference: sender.reference,
+    receivedOn: sender.receivedOn,
+    progress,
+    progressWords: t(`tell.progress.${progress}`),
+    isJoined: way.length > 1,
+    ...stands,
+    handedOver: isHandedOver
+      ? {toldOn: now.toldOn, hasReport: (await settingsOf(parts))('report.open') === 'on'}
+      : null,
+    refused: refusedNotice(sent.given, t),
+    helped: form('helped', helped, isAsked),
+    words: form('words', words, isOpen(now)),
+    files: form('files', [filesField(megabytes)], isOpen(now)),
+  }
+}

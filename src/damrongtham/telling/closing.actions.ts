@@ -1,0 +1,62 @@
+import type {z} from 'zod'
+import {conflict, invalid, type Problem} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import type {Work} from '../../platform/work.ts'
+import {addNote} from '../matter/matter.actions.ts'
+import {matters} from '../matter/matter.store.ts'
+import {matterSubject, type Outcome} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {problemAt, wasTold, waysTo, writeTelling} from './telling.actions.ts'
+import {resultOf, tellings} from './telling.store.ts'
+import {closedBy, type closingInput, endsOf, type reopeningInput, thai, type Way} from './telling.ts'
+
+export type Ending = {outcome: Outcome; words: string | null; elsewhere: string | null}
+
+const needsNoWords = (outcome: Outcome, hasResult: boolean) =>
+  outcome === 'withdrawn' || (hasResult && (outcome === 'solved' || outcome === 'advised'))
+
+export const endingProblems = ({outcome, words, elsewhere}: Ending, hasResult: boolean): Problem[] => [
+  ...problemAt('words', 'closing.problem.why', words === null && !needsNoWords(outcome, hasResult)),
+  ...problemAt(
+    'elsewhere',
+    'closing.problem.where',
+    elsewhere === null && ['not-solved', 'referred'].includes(outcome),
+  ),
+]
+
+/** @throws Refusal not-found; forbidden; conflict; invalid */
+export async function closeMatter(work: Work, parts: Parts, id: string, given: z.output<typeof closingInput>) {
+  const matter = await matters.held(work, id, 'keep', given.version)
+  work.require(closedBy(matter), matterSubject, matter)
+  const ends = endsOf(matter)
+  if (!ends.includes(given.outcome))
+    throw conflict(`closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : 'sent'}`)
+  const problems = endingProblems(given, (await resultOf(work.db, id)) !== undefined)
+  if (problems.length > 0) throw invalid(problems)
+  // the page shows these words from now on, so whoever looks there has been told
+  await end(work, parts, matter, given, (await waysTo(parts, work.db, matter)).includes('page') ? 'page' : null)
+}
+
+/** Closes a locked matter. `way`: he is told now. */
+export async function end(work: Work, parts: Parts, matter: MatterTable, ending: Ending, way: Way | null) {
+  const {outcome, elsewhere} = ending
+  const words = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
+  await matters.change(work, matter, {state: 'closed', outcome, closedOn: work.today}, 'closed')
+  if (words === '') return
+  const result = await resultOf(work.db, matter.id)
+  if (result && (await wasTold(work.db, matter.id, words))) return
+  const isNews = !needsNoWords(outcome, result !== undefined)
+  if (result && isNews) await tellings.update(work, result, {stands: 0})
+  if (way && isNews) await writeTelling(work, parts, matter, {what: 'result', way, onDay: work.today, words})
+  else await addNote(work, parts, matter, {kind: 'closed', words})
+}
+
+/** @throws Refusal not-found; forbidden; conflict */
+export async function reopenMatter(work: Work, parts: Parts, id: string, given: z.output<typeof reopeningInput>) {
+  const matter = await matters.held(work, id, 'settle', given.version)
+  if (matter.state !== 'closed') throw conflict('reopening.problem.open')
+  const result = await resultOf(work.db, id)
+  if (result) await tellings.update(work, result, {stands: 0})
+  await addNote(work, parts, matter, {kind: 'reopened', words: given.words})
+  await matters.change(work, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
+}

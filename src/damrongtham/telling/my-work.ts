@@ -1,0 +1,50 @@
+// What waits for the centre itself: to sort, to tell, to close, to read.
+import {numbersInForce} from '../../compliance/index.ts'
+import {canSome} from '../../platform/access/ability.ts'
+import type {Parts, Task} from '../../platform/slice.ts'
+import {addDays, type Day} from '../../platform/thai/day.ts'
+import type {Caller} from '../../platform/work.ts'
+import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {unanswered, waitingMatters} from './telling.store.ts'
+import {closedBy, tellingRule} from './telling.ts'
+
+/** The others are in the list of matters. */
+const most = 40
+const recentDays = 90
+
+type Waiting = Awaited<ReturnType<typeof waitingMatters>>[number]
+
+const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day; cameOn?: Day}): Task => ({
+  label: {key: `telling.task.${name}`},
+  about: {key: 'telling.task.about', values: {number: matterNumber(matter), title: matter.title}},
+  href: matterAddress(matter.id),
+  dueOn: null,
+  ...days,
+})
+
+export async function tellingTasks(parts: Parts, {ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'keep', matterSubject)) return []
+  const {db, clock} = parts
+  const [inForce, waiting, recent] = await Promise.all([
+    numbersInForce(parts, db),
+    waitingMatters(db, ability, most),
+    unanswered(db, ability, addDays(clock.today(), -recentDays), most),
+  ])
+  const daysOf = ({toldOn, replyWay, receivedOn}: Waiting, cameOn: Day) =>
+    toldOn === null && replyWay !== 'none'
+      ? {dueOn: addDays(receivedOn, inForce(tellingRule, receivedOn) ?? 0)}
+      : {cameOn}
+  const tasks = waiting.flatMap((matter): Task[] => {
+    const {state, receivedOn, replyWay, toldOn} = matter
+    if (state === 'new') return [taskOf(matter, 'sort', daysOf(matter, receivedOn))]
+    if (replyWay !== 'none' && (state === 'checked' ? !matter.hasResult : toldOn === null))
+      return [taskOf(matter, state === 'checked' ? 'result' : 'tell', daysOf(matter, receivedOn))]
+    return canSome(ability, closedBy(matter), matterSubject) ? [taskOf(matter, 'close', {cameOn: receivedOn})] : []
+  })
+  const more = recent.map((matter) =>
+    matter.kind === 'added'
+      ? taskOf(matter, 'read', {cameOn: matter.onDay})
+      : taskOf(matter, 'result', daysOf(matter, matter.onDay)),
+  )
+  return [...new Map([...tasks, ...more].map((task) => [`${task.href} ${task.label.key}`, task])).values()]
+}
