@@ -2,7 +2,7 @@ import test from 'ava'
 import {centreOffice} from '../support/centre.ts'
 import {everythingIn} from '../support/complaints.ts'
 import {refusedAt} from '../support/dockets.ts'
-import {byName, openCentre, trouble} from '../support/petitions.ts'
+import {byName, openCentre, petitionsIn, trouble} from '../support/petitions.ts'
 
 test('the public page is not there until it is switched on', async (t) => {
   const {nobody} = await centreOffice(t)
@@ -42,8 +42,10 @@ test('what does not fit together is refused at once, each at its field', async (
 })
 
 test('sent on Saturday 9 January 2570 at 20:00, it is received on Monday and due on 26 January', async (t) => {
-  const {parts, send} = await openCentre(t)
+  const office = await centreOffice(t)
+  const {parts} = office
   Object.assign(parts.clock, {now: () => '2027-01-09T13:00:00.000Z', today: () => '2027-01-09'})
+  const {send} = await petitionsIn(t, office)
   t.like(await send(), {receivedOn: '2027-01-11', dueOn: '2027-01-26'})
 })
 

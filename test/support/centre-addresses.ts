@@ -63,6 +63,8 @@ export const centreAddresses: Record<string, May> = {
   'POST /damrongtham/matters/:id/reopening': ['centre-head'],
   'GET /damrongtham/matters/:id/handover/print': keeps,
   'GET /damrongtham/matters/:id/telling/:telling/print': reads,
+  'GET /damrongtham/matters/:id/telling/:telling/copy': keeps,
+  'POST /damrongtham/matters/:id/telling/:telling/copy': keeps,
 
   // service link
   'GET /damrongtham/links': [...reads, ...answers],

@@ -1,12 +1,13 @@
 import {type Handed, takeFromCentre} from '../../integrity/index.ts'
-import {filesOfRecords, removeFile, uploadsFrom} from '../../platform/files/index.ts'
+import {removeFile, uploadsFrom} from '../../platform/files/index.ts'
 import {conflict} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Work} from '../../platform/work.ts'
+import {filesIn} from '../hiding/hiding.actions.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
-import {matterNumber, matterSubject, noteSubject} from '../matter/matter.ts'
+import {matterNumber} from '../matter/matter.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
@@ -62,11 +63,7 @@ export async function handOver(work: Work, parts: Parts, id: string, {version, .
 
 async function contentOf({db}: Work, {keys}: Parts, row: MatterTable) {
   const [petitioner, written] = [await petitionerOf(db, row.id), (await notesOf(db, row.id)).reverse()]
-  const noteIds = written.map(({id}) => id)
-  const files = [
-    ...(await filesOfRecords(db, matterSubject, [row.id])),
-    ...(await filesOfRecords(db, noteSubject, noteIds)),
-  ]
+  const files = await filesIn(db, row.id)
   const identity = identityOf(keys, petitioner)
   const handed: Handed = {
     title: row.title,

@@ -5,7 +5,8 @@ import type {Work} from '../../platform/work.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {endingProblems, end as endMatter} from '../telling/closing.actions.ts'
-import {problemAt, waysTo} from '../telling/telling.actions.ts'
+import {problemIf, waysTo} from '../telling/telling.actions.ts'
+import {thai} from '../telling/telling.ts'
 import {maySort, type Sorting} from './sorting.ts'
 
 /** One for the HR group stays as it is until it is handed over. @throws Refusal not-found; forbidden; conflict; invalid */
@@ -17,15 +18,16 @@ export async function sortMatter(work: Work, parts: Parts, id: string, given: So
   const way = given.way === 'later' ? null : given.way
   const isForHr = (await readSetting(work.db, 'centre.hrTopics', work.today)).includes(topic ?? '')
   const problems = [
-    ...problemAt('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
-    ...problemAt('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && words === null),
+    ...problemIf('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
+    ...problemIf('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && words === null),
     ...(ending ? endingProblems(ending, false) : []),
-    ...problemAt('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
+    ...problemIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
   ]
   if (ending && way && !(await waysTo(parts, work.db, matter)).includes(way))
     problems.push({field: 'way', message: {key: 'telling.problem.way'}})
   if (problems.length > 0) throw invalid(problems)
-  if (!ending && words !== null) await addNote(work, parts, matter, {kind: end === 'hr' ? 'note' : 'sorted', words})
+  if (end === 'ours') await addNote(work, parts, matter, {kind: 'sorted', words: words ?? thai('sorting.end.ours')})
+  if (end === 'hr' && words !== null) await addNote(work, parts, matter, {kind: 'note', words})
   const kind = {nature, topic, importance, urgent: Number(urgent)}
   await matters.change(work, matter, {...kind, ...(end === 'ours' && {state: 'ours'})}, 'sorted')
   if (ending) await endMatter(work, parts, await matters.locked(work, id, null), ending, way)

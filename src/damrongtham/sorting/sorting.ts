@@ -2,12 +2,13 @@
 import {z} from 'zod'
 import {choice, flag, optionalChoice, optionalText} from '../../platform/http/fields.ts'
 import {readSetting} from '../../platform/settings/index.ts'
+import {below} from '../desk/matter-form.ts'
 import {handoverAddress, mayHandOver} from '../handover/handover.ts'
 import type {Lists} from '../lists.ts'
 import {natures} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {below, longest, version, ways} from '../telling/telling.ts'
+import {longest, version, ways} from '../telling/telling.ts'
 
 export const sortingAddress = (id: string): string => below(id, 'sorting')
 

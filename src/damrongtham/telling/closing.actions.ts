@@ -6,7 +6,7 @@ import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject, type Outcome} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {problemAt, wasTold, waysTo, writeTelling} from './telling.actions.ts'
+import {problemIf, wasTold, waysTo, writeTelling} from './telling.actions.ts'
 import {resultOf, tellings} from './telling.store.ts'
 import {closedBy, type closingInput, endsOf, type reopeningInput, thai, type Way} from './telling.ts'
 
@@ -16,8 +16,8 @@ const needsNoWords = (outcome: Outcome, hasResult: boolean) =>
   outcome === 'withdrawn' || (hasResult && (outcome === 'solved' || outcome === 'advised'))
 
 export const endingProblems = ({outcome, words, elsewhere}: Ending, hasResult: boolean): Problem[] => [
-  ...problemAt('words', 'closing.problem.why', words === null && !needsNoWords(outcome, hasResult)),
-  ...problemAt(
+  ...problemIf('words', 'closing.problem.why', words === null && !needsNoWords(outcome, hasResult)),
+  ...problemIf(
     'elsewhere',
     'closing.problem.where',
     elsewhere === null && ['not-solved', 'referred'].includes(outcome),

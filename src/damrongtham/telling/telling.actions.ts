@@ -33,7 +33,7 @@ export async function wasTold(db: Reader, matterId: string, words: string): Prom
   return (await notesOfKind(db, ids, ['told'])).some((note) => searchText(note.words) === searchText(words))
 }
 
-export const problemAt = (field: string, key: string, isSo: boolean): Problem[] =>
+export const problemIf = (field: string, key: string, isSo: boolean): Problem[] =>
   isSo ? [{field, message: {key}}] : []
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
@@ -47,13 +47,13 @@ export async function tell(work: Work, parts: Parts, id: string, given: z.output
   const words = matter.state === 'answered' ? thai('telling.usual.answered') : (given.words ?? '')
   const onDay = way === 'page' ? work.today : given.onDay
   const problems = [
-    ...problemAt('way', 'telling.problem.way', !(await waysTo(parts, work.db, matter)).includes(way)),
-    ...problemAt(
+    ...problemIf('way', 'telling.problem.way', !(await waysTo(parts, work.db, matter)).includes(way)),
+    ...problemIf(
       'onDay',
       'telling.problem.day',
       onDay > work.today || (onDay < matter.receivedOn && onDay < work.today),
     ),
-    ...problemAt('words', 'form.required', words === ''),
+    ...problemIf('words', 'form.required', words === ''),
   ]
   if (problems.length > 0) throw invalid(problems)
   if (await wasTold(work.db, id, words)) throw conflict('telling.problem.twice')

@@ -2,11 +2,12 @@ import {numberInForce} from '../../compliance/index.ts'
 import {officeNames} from '../../platform/decision/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays} from '../../platform/thai/day.ts'
+import {below} from '../desk/matter-form.ts'
 import {isOpen} from '../matter/matter.ts'
 import type {Section, Way} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
-import {below, closedBy, endsOf, letterAddress, type TellingTable, tellable, tellingRule, thai} from './telling.ts'
+import {closedBy, copyAddress, endsOf, letterAddress, type TellingTable, tellable, tellingRule, thai} from './telling.ts'
 
 /** Why it was closed, where that has not been told yet. */
 export async function closingWords({db}: Pick<Parts, 'db'>, {id, state}: MatterTable): Promise<string | null> {
@@ -33,7 +34,6 @@ export const tellingSection: Section = async ({parts, matter, may, t}) => {
     isOwed ? numberInForce(parts, db, tellingRule, receivedOn) : null,
   ])
   const model = {
-    way: t(`matter.replyWay.${matter.replyWay}`),
     dueOn: days === null ? null : addDays(receivedOn, days),
     joined: joined.length,
     told: told.map(({id: tellingId, what, way, onDay, helped}) => ({
@@ -42,12 +42,13 @@ export const tellingSection: Section = async ({parts, matter, may, t}) => {
       onDay,
       helped: helped && t(`matter.helped.${helped}`),
       letter: way === 'letter' ? letterAddress(id, tellingId) : null,
+      copy: way === 'letter' && may.keep ? copyAddress(id, tellingId) : null,
     })),
   }
   const result = told.find(({stands}) => stands === 1)
   const open = may.keep ? waysOn(matter, may.settle, result) : []
   return {
-    ...((matter.state !== 'joined' || told.length > 0) && {aside: {view: 'damrongtham/telling/_panel', model}}),
+    ...((isOwed || told.length > 0) && {aside: {view: 'damrongtham/telling/_panel', model}}),
     ways: open.map(([name, next]): Way => ({name, label: t(`${name}.title`), href: below(id, name), next})),
   }
 }

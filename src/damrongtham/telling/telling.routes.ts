@@ -1,5 +1,4 @@
 import {can} from '../../platform/access/ability.ts'
-import {showIssued} from '../../platform/documents/index.ts'
 import {acceptedFiles, uploadsOf} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
@@ -8,7 +7,7 @@ import {formRoute} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import type {Translate} from '../../platform/messages/index.ts'
-import {forbidden, notFound} from '../../platform/refusal.ts'
+import {forbidden} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Work} from '../../platform/work.ts'
@@ -16,19 +15,18 @@ import {matterSubject} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {closeMatter, reopenMatter} from './closing.actions.ts'
-import {tellingLetter} from './letter.ts'
+import {letterRoutes} from './letter.routes.ts'
+import {below} from '../desk/matter-form.ts'
 import {note, noteHelped, tell, waysTo} from './telling.actions.ts'
 import {elsewhereField, placeAt, wayOptions, worded, wordsField} from './telling.form.ts'
 import {usualWords} from './telling.page.ts'
-import {resultOf, tellingForLetter} from './telling.store.ts'
+import {resultOf} from './telling.store.ts'
 import {
-  below,
   closedBy,
   closingInput,
   endsOf,
   helpedAnswers,
   helpedInput,
-  letterAddress,
   noteInput,
   reopeningInput,
   tellable,
@@ -101,15 +99,7 @@ export function tellingRoutes(router: Routes, parts: Parts): void {
     },
   ]
   for (const form of forms) matterForm(router, parts, form)
-  router.get(letterAddress(':id', ':telling'), async (ctx) =>
-    showIssued(ctx as Ctx, parts, tellingLetter, await letterAt(ctx as Ctx, parts)),
-  )
-}
-
-async function letterAt(ctx: Ctx, parts: Parts): Promise<string> {
-  const [matter, telling] = [await openMatter(ctx, parts), await tellingForLetter(parts.db, String(ctx.params.telling))]
-  if (telling?.matterId !== matter.id) throw notFound()
-  return telling.id
+  letterRoutes(router, parts)
 }
 
 async function tellingFields(parts: Parts, matter: MatterTable, t: Translate): Promise<Asked | null> {

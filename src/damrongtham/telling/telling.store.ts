@@ -7,7 +7,7 @@ import type {Day} from '../../platform/thai/day.ts'
 import {withEvents} from '../../platform/with-events.ts'
 import {matterSubject, openStates} from '../matter/matter.ts'
 import type {NoteTable} from '../matter/tables.ts'
-import type {} from './telling.ts'
+import {thai} from './telling.ts'
 
 export const tellings = withEvents('telling', {
   subject: matterSubject,
@@ -58,6 +58,17 @@ export const tellingForLetter = (db: Reader, id: string) =>
     .where('telling.id', '=', id)
     .where('telling.way', '=', 'letter')
     .executeTakeFirst()
+
+export const hasRevealed = async (db: Reader, matterId: string, accountId: string | null, since: string) =>
+  (await db
+    .selectFrom('event')
+    .select('id')
+    .where('subject', '=', matterSubject)
+    .where('subjectId', '=', matterId)
+    .where('type', '=', 'damrongtham.matter.revealed')
+    .where('accountId', '=', accountId)
+    .where('at', '>=', since)
+    .executeTakeFirst()) !== undefined
 
 const hasResult = ({exists, selectFrom}: ExpressionBuilder<Database, 'matter'>) =>
   exists(
@@ -124,7 +135,7 @@ export function mattersToJudge(db: Reader, which: Parameters<JudgedSubject['fact
         selectFrom('matterNote')
           .select('matterNote.id')
           .whereRef('matterId', '=', 'matter.id')
-          .where('kind', '=', 'sorted'),
+          .where('kind', '=', 'sorted').where('words', '!=', thai('sorting.end.ours')),
       ).as('hasReason'),
     )
     .where('state', 'not in', ['joined', 'handed-over'])

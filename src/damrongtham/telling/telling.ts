@@ -40,8 +40,8 @@ export const longest = 8000
 /** Records and papers are in Thai, whatever the language of the page. */
 export const thai: Translate = (key, values) => translator('th')(key, values)
 
-export const below = (matterId: string, word: string): string => `${matterAddress(matterId)}/${word}`
-export const letterAddress = (matterId: string, id: string): string => below(matterId, `telling/${id}/print`)
+export const copyAddress = (matterId: string, id: string): string => `${matterAddress(matterId)}/telling/${id}/copy`
+export const letterAddress = (matterId: string, id: string): string => `${matterAddress(matterId)}/telling/${id}/print`
 
 /** What may be told now. The result of a matter that an agency has is not known before its answer was checked. */
 export function tellable({state}: Pick<MatterTable, 'state'>, hasResult: boolean): TellingTable['what'][] {

@@ -1,0 +1,59 @@
+// A letter as it is kept, and the copy for the post, which alone has his name and address.
+import {showDocument, showIssued} from '../../platform/documents/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {formPage} from '../../platform/http/form-page.ts'
+import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
+import {notFound} from '../../platform/refusal.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {inWork} from '../../platform/work.ts'
+import {reasonField} from '../desk/matter-form.ts'
+import {petitionerOf} from '../matter/matter.store.ts'
+import {openMatter} from '../matter/opened.ts'
+import {identityOf} from '../matter/petitioner.ts'
+import {revealPetitioner} from '../petitioner/petitioner.actions.ts'
+import {letterModel, tellingLetter} from './letter.ts'
+import {placeAt} from './telling.form.ts'
+import {hasRevealed, tellingForLetter} from './telling.store.ts'
+import {copyAddress, letterAddress} from './telling.ts'
+
+/** After a reveal the copy can be printed for so long. */
+const openMs = 15 * 60_000
+
+export function letterRoutes(router: Routes, parts: Parts): void {
+  router.get(letterAddress(':id', ':telling'), async (context) => {
+    const ctx = context as Ctx
+    await showIssued(ctx, parts, tellingLetter, (await letterAt(ctx, parts, 'read')).id)
+  })
+  formRoute(router, {
+    path: copyAddress(':id', ':telling'),
+    show: (ctx, given) => showCopy(ctx, parts, given),
+    async submit(ctx) {
+      const {matter, id} = await letterAt(ctx, parts, 'keep')
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        await revealPetitioner(work, parts.keys, matter.id, ctx.state.body)
+        return copyAddress(matter.id, id)
+      })
+      return {location}
+    },
+  })
+}
+
+async function letterAt(ctx: Ctx, parts: Parts, action: string) {
+  const matter = await openMatter(ctx, parts, action)
+  const telling = await tellingForLetter(parts.db, String(ctx.params.telling))
+  if (telling?.matterId !== matter.id) throw notFound()
+  return {matter, id: telling.id}
+}
+
+async function showCopy(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {db, keys, clock} = parts
+  const [{matter, id}, t] = [await letterAt(ctx, parts, 'keep'), wordsFor(ctx)]
+  const since = new Date(Date.parse(clock.now()) - openMs).toISOString()
+  const isRevealed = !given.values && (await hasRevealed(db, matter.id, ctx.state.caller.actor.accountId, since))
+  const identity = isRevealed ? identityOf(keys, await petitionerOf(db, matter.id)) : null
+  const model = identity && (await letterModel(parts, db, id))
+  if (model) return showDocument(ctx, parts, tellingLetter.view, {...model, to: identity.name ?? model.to, address: identity.address})
+  const place = placeAt(matter, 'telling.copy', copyAddress(matter.id, id), t)
+  show(ctx, parts, 'form', formPage(place, [reasonField], given, t, {reason: t('telling.copy.reason')}), given.status)
+}
