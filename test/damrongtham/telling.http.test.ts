@@ -1,5 +1,7 @@
 import test from 'ava'
 import {checkAll} from '../../src/compliance/index.ts'
+import {tellingDemo} from '../../src/damrongtham/telling/demo.ts'
+import {consoleCaller} from '../support/console.ts'
 import {refusedAt} from '../support/dockets.ts'
 import {openCentre} from '../support/petitions.ts'
 
@@ -75,7 +77,8 @@ test('a letter is kept as it went out, and has his address only on the copy afte
   t.notRegex((await officer.get(copy)).text, /บัวลา/)
   await officer.post(copy, {reason: 'จ่าหน้าซอง'})
   t.regex((await officer.get(copy)).text, /นางบัวลา[\s\S]*12 หมู่ 3/)
-  for (const page of [await head.get(copy), await governor.get(copy), await officer.get(letter)]) t.notRegex(page.text, /บัวลา/)
+  for (const page of [await head.get(copy), await governor.get(copy), await officer.get(letter)])
+    t.notRegex(page.text, /บัวลา/)
 })
 
 test('the head closes and reopens; an officer closes advice; what an agency has closes only as withdrawn', async (t) => {
@@ -150,4 +153,23 @@ test('the rules on answering and on routing judge matters too, for those who rea
   const list = '/compliance/results?subject=centre-matter'
   t.regex((await officer.get(list)).text, /เรื่องที่ 1\/2570/)
   t.notRegex((await (await as('hr-head')).get(list)).text, /เรื่องที่ 1\/2570/)
+})
+
+test('the example takes matters to each of their ends through the real actions', async (t) => {
+  const {parts, matter, rowOf} = await openCentre(t)
+  const ends = []
+  for (const steps of [
+    ['advised'],
+    ['referred'],
+    ['handed-over'],
+    ['ours', 'progress', 'withdrawn'],
+    ['ours', 'result', 'helped', 'solved'],
+    ['ours', 'not-solved', 'result'],
+  ] as const) {
+    const {id} = await matter({replyWay: 'letter'})
+    await tellingDemo(parts, await consoleCaller(parts), id, '2027-01-05', steps)
+    const {outcome, state, toldOn} = await rowOf(id)
+    ends.push(`${outcome ?? state}${toldOn ? '' : ' untold'}`)
+  }
+  t.deepEqual(ends, ['advised', 'referred', 'handed-over untold', 'withdrawn', 'solved', 'not-solved'])
 })

@@ -53,7 +53,12 @@ async function showCopy(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const isRevealed = !given.values && (await hasRevealed(db, matter.id, ctx.state.caller.actor.accountId, since))
   const identity = isRevealed ? identityOf(keys, await petitionerOf(db, matter.id)) : null
   const model = identity && (await letterModel(parts, db, id))
-  if (model) return showDocument(ctx, parts, tellingLetter.view, {...model, to: identity.name ?? model.to, address: identity.address})
+  if (model)
+    return showDocument(ctx, parts, tellingLetter.view, {
+      ...model,
+      to: identity.name ?? model.to,
+      address: identity.address,
+    })
   const place = placeAt(matter, 'telling.copy', copyAddress(matter.id, id), t)
   show(ctx, parts, 'form', formPage(place, [reasonField], given, t, {reason: t('telling.copy.reason')}), given.status)
 }

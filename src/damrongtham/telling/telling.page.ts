@@ -7,7 +7,16 @@ import {isOpen} from '../matter/matter.ts'
 import type {Section, Way} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
-import {closedBy, copyAddress, endsOf, letterAddress, type TellingTable, tellable, tellingRule, thai} from './telling.ts'
+import {
+  closedBy,
+  copyAddress,
+  endsOf,
+  letterAddress,
+  type TellingTable,
+  tellable,
+  tellingRule,
+  thai,
+} from './telling.ts'
 
 /** Why it was closed, where that has not been told yet. */
 export async function closingWords({db}: Pick<Parts, 'db'>, {id, state}: MatterTable): Promise<string | null> {

@@ -135,7 +135,8 @@ export function mattersToJudge(db: Reader, which: Parameters<JudgedSubject['fact
         selectFrom('matterNote')
           .select('matterNote.id')
           .whereRef('matterId', '=', 'matter.id')
-          .where('kind', '=', 'sorted').where('words', '!=', thai('sorting.end.ours')),
+          .where('kind', '=', 'sorted')
+          .where('words', '!=', thai('sorting.end.ours')),
       ).as('hasReason'),
     )
     .where('state', 'not in', ['joined', 'handed-over'])
