@@ -1,6 +1,7 @@
 // What the people of the example do in a docket: through the same actions as the pages, with what they would type.
 import {nobody} from '../../platform/access/actor.ts'
 import {sign} from '../../platform/decision/index.ts'
+import {asSender} from '../../platform/door/door.ts'
 import type {State} from '../../platform/http/context.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {actorNamed} from '../../platform/identity/index.ts'
@@ -18,7 +19,7 @@ import {holdDocket, lockDocket} from '../docket/held.ts'
 import {fileGrievance} from '../grievance/grievance.actions.ts'
 import {membersOf} from '../inquiry/members.ts'
 import {kindOf} from '../kinds.ts'
-import {asComplainant, sendLetter} from '../report/report.actions.ts'
+import {sendLetter} from '../report/report.actions.ts'
 import {officialMeant} from '../step/ask.ts'
 import {takeStep, whoOf} from '../step/step.actions.ts'
 import type {StepKind} from '../step/step.ts'
@@ -40,7 +41,7 @@ const today = ({parts}: Scene) => parts.clock.today()
 async function as<T>({parts}: Scene, account: string | null, act: (work: Work) => Promise<T>): Promise<T> {
   const actor = account === null ? nobody : await actorNamed(parts, account)
   const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  return inWork(parts, account === null ? asComplainant(caller) : caller, act)
+  return inWork(parts, account === null ? asSender(caller) : caller, act)
 }
 
 async function official(scene: Scene, name: string) {
