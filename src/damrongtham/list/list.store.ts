@@ -69,7 +69,8 @@ export function listQuery(db: Reader, ability: Ability, values: Values) {
     if (name === 'unplaced') query = query.where('district', 'is', null)
     else if (name.startsWith('word')) query = query.where(sql<boolean>`search_text like ${value} escape '!'`)
     else query = query.where(is(name, value))
-  return query.orderBy('id', 'desc').limit(sql.lit(atOnce + 1))
+  // in the order of the ids, a number would be sought through its whole year
+  return number === undefined ? query.orderBy('id', 'desc').limit(sql.lit(atOnce + 1)) : query
 }
 
 /** The index of the numbers begins with them. */
