@@ -1,0 +1,272 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Page} from 'playwright-core'
+import {checkSecrets} from '../../src/compliance/index.ts'
+import type {StepName} from '../../src/integrity/docket/details.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+
+type Typed = Record<string, string | string[]>
+
+const link = (page: Page, name: string | RegExp) => page.locator('main').getByRole('link', {name}).first().click()
+const press = (page: Page, name: string) => page.locator('main').getByRole('button', {name}).first().click()
+const pathOf = (page: Page) => new URL(page.url()).pathname
+
+/** Fills in a form and sends it. A list names boxes to tick; an empty one ticks all. */
+async function submit(page: Page, typed: Typed): Promise<void> {
+  const form = page.locator('main form[method=post]').first()
+  await form.waitFor()
+  for (const [name, value] of Object.entries(typed)) {
+    const field = form.locator(`[name="${name}"]`)
+    const boxOf = (each: string) => field.and(page.locator(`[value="${each}"]`))
+    if (Array.isArray(value)) {
+      for (const box of value.length > 0 ? value.map(boxOf) : await field.all()) await box.check()
+      continue
+    }
+    const type = await field.first().evaluate((element) => (element as unknown as {type: string}).type)
+    await (type === 'radio'
+      ? boxOf(value).check()
+      : type === 'select-one'
+        ? field.selectOption(value)
+        : field.fill(value))
+  }
+  const from = page.url()
+  await form.locator('button[type=submit]').last().click()
+  await page.waitForURL((url) => url.href !== from)
+}
+
+/** Those who work on dockets, each at his own screen. */
+async function office(t: ExecutionContext) {
+  const {as, parts, url} = house()
+  const [officer, chief, governor] = [await as('hr-officer'), await as('head-of-office'), await as('governor')]
+  const signers = [
+    [chief, 'agree', /^เห็นชอบ/],
+    [governor, 'approve', /^อนุมัติ/],
+  ] as const
+  let [docket, hasClicked] = ['', false]
+
+  /** The first paper is found among those that wait and signed on the page; the others are signed without looking. */
+  async function sign(): Promise<void> {
+    const decision = await officer.locator('#waiting a[href^="/decisions/"]').getAttribute('href')
+    for (const [page, outcome, label] of signers) {
+      if (hasClicked) {
+        const row = parts.db
+          .selectFrom('decision')
+          .select('version')
+          .where('id', '=', decision?.split('/')[2] ?? '')
+        const form = {outcome, ...(await row.executeTakeFirstOrThrow())}
+        const answer = await page.request.post(`${decision}/signature`, {form, headers: {origin: url}, maxRedirects: 0})
+        t.is(answer.status(), 303)
+        continue
+      }
+      await page.goto('/decisions')
+      await page.locator(`tbody a[href="${decision}"]`).first().click()
+      await page.getByRole('radio', {name: label}).check()
+      await press(page, 'ลงนาม')
+      await page.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
+    }
+    hasClicked = true
+  }
+
+  /** Takes a step that the page offers as the next, or among the others. */
+  async function take(kind: StepName, typed: Typed = {}, {by = officer, among = '#next'} = {}): Promise<void> {
+    await by.goto(docket)
+    if (among === '#steps') await by.locator('#steps summary').first().click()
+    await by.locator(`${among} a[href*="/new/${kind}"]`).first().click()
+    await by.waitForURL(/\/new\//)
+    await submit(by, typed)
+    if ((await by.locator('#waiting').count()) > 0) await sign()
+  }
+
+  return {
+    officer,
+    take,
+    takeOther: (kind: StepName, typed: Typed = {}) => take(kind, typed, {among: '#steps'}),
+    opened(page: Page) {
+      docket = pathOf(page)
+    },
+    async enter(typed: Typed) {
+      await officer.goto('/integrity/complaints')
+      await link(officer, 'รับเรื่องร้องเรียน')
+      await officer.waitForURL(/\/new$/)
+      await submit(officer, typed)
+      docket = pathOf(officer)
+    },
+    /** Its state, that nothing waits, and that no rule is broken. */
+    async isFinal() {
+      await checkSecrets(parts, {})
+      await officer.goto(docket)
+      const id = docket.split('/').at(-1) ?? ''
+      const {state, reference} = await parts.db
+        .selectFrom('docket')
+        .selectAll()
+        .where('id', '=', id)
+        .executeTakeFirstOrThrow()
+      const results = await parts.db
+        .selectFrom('ruleResult')
+        .selectAll()
+        .where('label', 'like', `%${reference}%`)
+        .execute()
+      const open = results.filter(({outcome}) => ['breached', 'undecided', 'due'].includes(outcome))
+      t.true(results.length > 5)
+      t.deepEqual([state, await officer.locator('#next').count(), open.map(({ruleId}) => ruleId)], ['final', 0, []])
+    },
+    /** His status and his record of service, as HR reads them. */
+    async fileOf(name: string): Promise<{file: string; record: string}> {
+      await officer.goto(`/personnel/officials?${new URLSearchParams({q: name})}`)
+      await link(officer, name)
+      await officer.waitForURL(/officials\/\w+$/)
+      const file = await officer.locator('main').innerText()
+      await officer.goto(`${pathOf(officer)}/record`)
+      return {file, record: await officer.locator('main').innerText()}
+    },
+  }
+}
+
+/** The secretary calls the province's อ.ก.พ. for today, and it resolves on the matter that waits. */
+async function resolve(t: ExecutionContext, accused: string, text: string): Promise<void> {
+  const page = await house().as('secretary')
+  await page.goto('/meetings/new')
+  await page.getByLabel('คณะกรรมการ', {exact: true}).selectOption({label: 'อ.ก.พ.จังหวัดมุกดาหาร'})
+  await submit(page, {heldOn: '15/1/2570', place: 'ห้องประชุมแก้วมุกดา'})
+  const meeting = pathOf(page)
+  await page.goto('/meetings/offers')
+  await page.locator('tr', {hasText: 'การดำเนินการทางวินัย'}).getByRole('link', {name: 'บรรจุในวาระ'}).click()
+  await submit(page, {meetingId: meeting.split('/').at(-1) ?? ''})
+  await page.goto(meeting)
+  await link(page, 'บันทึกการส่งหนังสือเชิญ')
+  await page.getByLabel('แจ้งนัดในการประชุมครั้งก่อนแล้ว').check()
+  await submit(page, {letter: 'มห 0017/ว 90'})
+
+  const member = await house().as('member')
+  await member.goto(meeting)
+  await link(member, 'การดำเนินการทางวินัย')
+  await member.locator('a[href^="/integrity/items/"]').first().click()
+  await member.getByText(accused).first().waitFor()
+
+  await link(page, 'เข้าห้องประชุม')
+  const people = page.locator('#room-people')
+  for (let came = 1; came <= 6; came++) {
+    await people.getByRole('button', {name: 'มาแล้ว'}).first().click()
+    await people.getByText(new RegExp(`อยู่ ${came} จาก`)).waitFor()
+  }
+  await press(page, 'เริ่มประชุม')
+  const item = page.locator('#room-agenda li', {hasText: 'การดำเนินการทางวินัย'})
+  await item.getByRole('button', {name: 'เริ่มพิจารณา'}).click()
+  await link(page, 'ลงมติ')
+  await page.getByLabel('ข้อความมติ').fill(text)
+  await press(page, 'บันทึกมติและปิดเรื่อง')
+  await page.locator('summary', {hasText: 'เลิกประชุม'}).click()
+  await press(page, 'เลิกประชุม')
+  await page.locator('summary', {hasText: 'เลิกประชุม'}).waitFor({state: 'detached'})
+  t.is((await member.request.get(member.url())).status(), 404, 'the file is open for that meeting only')
+}
+
+const byHand = {way: 'hand'}
+const charge = {whenWhere: 'พฤศจิกายน 2569 ที่สำนักงาน', words: 'เอกสารของสำนักงานและถ้อยคำของพยาน', answerDays: '15'}
+
+test.serial('a minor case ends with a cut of salary, which stands in the personnel file', async (t) => {
+  const {enter, take, takeOther, fileOf, isFinal} = await office(t)
+  const accused = 'อรทัย แก้วราชวงศ์'
+  const matter = {title: 'มาทำงานสายเป็นประจำ', category: 'conduct', what: 'ช่องรับเรื่องเปิดหลังสิบนาฬิกาเกือบทุกวัน'}
+  await enter({channel: 'letter', ...matter, accused, signed: 'yes', name: 'นายมานพ รอนาน'})
+  await take('screened', {marks: [], end: 'ours', words: 'ตรวจสอบกับบัญชีลงเวลาได้'})
+  await takeOther('grounds-decided', {grounds: 'minor', words: 'บัญชีลงเวลาตรงกับคำร้อง'})
+  await take('charged', {...charge, act: 'มาสายสิบสองครั้งในเดือนเดียว', section: 'มาตรา 82 (5)'})
+  await take('charge-served', byHand)
+  await take('heard', {answer: 'admits', words: 'ต้องส่งบุตรไปโรงเรียน'})
+  await take('penalty-ordered', {penalty: 'ตัดเงินเดือน', cutPercent: '2', cutMonths: '1', words: 'มาสายสิบสองครั้ง'})
+  t.regex((await fileOf(accused)).record, /ตัดเงินเดือน.*ร้อยละ 2 เป็นเวลา 1 เดือน/s)
+  await take('penalty-served', byHand)
+  await take('reported-up')
+  await take('superior-answered', {letter: 'มท 0202/55', answer: 'stands'})
+  await take('closed')
+  await takeOther('told', {words: 'ได้ดำเนินการทางวินัยแล้ว'})
+  await isFinal()
+})
+
+test.serial('a finding of ป.ป.ช. leads to dismissal without an inquiry', async (t) => {
+  const {enter, take, takeOther, fileOf, isFinal} = await office(t)
+  const accused = 'สุภาพร ภูมาสุข'
+  const matter = {title: 'ยักยอกค่าธรรมเนียม', category: 'corruption', what: 'ส่งรายงานการไต่สวนและมติชี้มูล'}
+  await enter({channel: 'nacc', letter: 'ปช 0040/12', ...matter, accused, signed: 'no'})
+  await take('finding-received', {offence: 'corruption', section: 'มาตรา 85 (1)', words: 'รับเงินแล้วไม่นำส่งคลัง'})
+  await take('sent-to-committee', {words: 'เห็นควรลงโทษไล่ออก'})
+  await resolve(t, accused, 'ให้ลงโทษไล่ออกจากราชการ')
+  await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
+  await take('penalty-ordered', {words: 'รับค่าธรรมเนียมแล้วไม่นำส่งคลัง'})
+  const {file, record} = await fileOf(accused)
+  t.regex(file, /พ้นจากราชการ\n/)
+  t.regex(record, /ไล่ออก/)
+  await take('penalty-served', byHand)
+  await take('reported-up')
+  await takeOther('closed')
+  await isFinal()
+})
+
+test.serial('an anonymous letter leads to dismissal; the appeal is won, and he is back in service', async (t) => {
+  const {as, visitor, parts} = house()
+  const {take, takeOther, opened, fileOf, isFinal} = await office(t)
+  const [accused, title] = ['ปิยะ จันทร์คำดี', 'หักเงินอุดหนุนของกลุ่มอาชีพ']
+  const writer = await visitor({viewport: {width: 375, height: 700}})
+  await writer.goto('/report')
+  await submit(writer, {title, category: 'corruption', what: 'ถูกหักร้อยละสิบทุกงวด', evidence: 'สมุดบัญชี', signed: 'no'})
+  await writer.getByLabel('รหัสติดตามเรื่อง').waitFor()
+
+  const head = await as('hr-head')
+  await head.goto('/integrity/complaints')
+  await link(head, title)
+  await head.waitForURL(/dockets/)
+  opened(head)
+  await link(head, /^เพิ่มผู้ถูกกล่าวหา$/)
+  await head.waitForURL(/accused/)
+  await submit(head, {official: accused})
+  await link(head, 'มอบหมายเจ้าหน้าที่')
+  await head.waitForURL(/duties/)
+  await submit(head, {official: 'ธนกร อินทร์โคศรี'})
+  await take('screened', {marks: [], end: 'ours', unsigned: 'evidence', words: 'อ้างสมุดบัญชีที่ตรวจสอบได้'})
+  await takeOther('told')
+
+  const investigator = {by: await as('unit-contact')}
+  await take('fact-finding-ordered', {chair: 'วราภรณ์ ปากดี'})
+  await take('fact-finding-reported', {words: 'ยอดโอนต่ำกว่ายอดเบิก', reasons: 'ขาดร้อยละสิบ', grounds: 'yes'}, investigator)
+  await take('grounds-decided', {grounds: 'serious', words: 'เห็นพ้องกับรายงานการสืบสวน'})
+  const members = {chair: 'เพ็ญศรี แก้วมามุก', members: 'หทัยรัตน์ ทองศรี', secretary: 'วราภรณ์ ปากดี'}
+  await take('inquiry-ordered', {words: title, ...members, rankConfirmed: []})
+  await take('chair-informed', {}, investigator)
+  await take('order-served', byHand)
+  await take('nacc-told')
+  const meet = (words: string) => take('meeting', {place: 'ห้องประชุมชั้น 3', present: [], words}, investigator)
+  await meet('กำหนดประเด็นสอบสวน')
+  await meet('ให้แจ้งข้อกล่าวหา')
+  await take('charged', {...charge, act: 'หักเงินอุดหนุนไว้เป็นของตน', section: 'มาตรา 85 (1)'}, investigator)
+  await take('charge-served', byHand, investigator)
+  await take('heard', {answer: 'denies', words: 'เป็นเงินที่กลุ่มฝากชำระหนี้'}, investigator)
+  await meet('เห็นว่าผิดวินัยอย่างร้ายแรง')
+  const opinion = {guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
+  await take('inquiry-reported', {found: 'หักเงินจริง', words: 'คำชี้แจงไม่มีหลักฐาน', ...opinion}, investigator)
+
+  await take('sent-to-committee', {words: 'เห็นควรลงโทษไล่ออก'})
+  await resolve(t, accused, 'ให้ลงโทษไล่ออกจากราชการ')
+  await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
+  t.notRegex((await fileOf(accused)).record, /ไล่ออก/, 'nothing stands in his file before the order')
+  await take('penalty-ordered', {words: 'หักเงินอุดหนุนไว้เป็นของตน'})
+  const dismissed = await fileOf(accused)
+  t.regex(dismissed.file, /พ้นจากราชการ\n/)
+  t.regex(dismissed.record, /ไล่ออก/)
+  await take('penalty-served', byHand)
+  await take('reported-up')
+  await takeOther('appealed')
+
+  parts.clock.today = () => '2027-04-20'
+  await take('appeal-decided', {letter: 'เรื่องแดงที่ 0012170', outcome: 'quashed'})
+  await take('penalty-cancelled')
+  const back = await fileOf(accused)
+  t.regex(back.file, /ปฏิบัติราชการ\n/)
+  t.notRegex(back.record, /ไล่ออก/)
+  await take('closed')
+  await isFinal()
+
+  await writer.goto('/report/follow')
+  await writer.getByText('การพิจารณาสิ้นสุดแล้ว').waitFor()
+})
