@@ -4,7 +4,6 @@ import {join} from 'node:path'
 import {brotliDecompressSync} from 'node:zlib'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {demoPeople} from '../src/demo/people.ts'
 import {openDatabase} from '../src/platform/db/dialect.ts'
 import {confirmTables, tablesOf} from '../src/platform/db/dialect-tables.ts'
 import {migrate} from '../src/platform/db/migrator.ts'
@@ -63,7 +62,9 @@ onceOf(test)('what the first released version stored opens whole', async (t) => 
   const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
   t.deepEqual([copies.length, new Set(copies.map(({originId}) => originId)).size], [24, 12], 'two copies of each thing')
   const nobody = await serve(t, parts)
-  for (const {account} of demoPeople) {
+  const accounts = await db.selectFrom('account').select('accountName').execute()
+  t.true(accounts.length > 15)
+  for (const {accountName: account} of accounts) {
     const client = await signedIn(parts, nobody, account)
     const first = await client.get('/')
     t.is(first.status, 200, account)
