@@ -14,8 +14,8 @@ const untold: Reasons = {
   'is a paper as it went up, which its event seals with a hash':
     '*.document *.figures *.content *.names agreementChange.newEdition agreementChange.oldEdition certificate.said ' +
     'agreementReport.progress agreementReport.scale engagement.atReport',
-  'repeats by date what the events about a person or position tell':
-    'officialPosting.* officialSalary.* officialStatus.* officialCircumstancePast.* positionState.*',
+  'repeats by date what the events about a person, position or matter tell':
+    'officialPosting.* officialSalary.* officialStatus.* officialCircumstancePast.* positionState.* matterStanding.*',
   'follows from other records':
     'auditable.assessors riskAssessment.things riskAssessment.stamp riskAssessment.assessed riskAssessment.frozenAt ' +
     'register.lastNumber official.positionId meeting.members meeting.present',
