@@ -149,6 +149,16 @@ test('the buyer is named as he allows, on record, and is never stored with a pap
   t.notRegex(await secret.paper('notices'), /บัวลา/)
 })
 
+test('a third person is hidden in the sheet and the meetings too', async (t) => {
+  const {on, head, address} = await dispute(t)
+  const {take} = await on('2027-01-15')
+  await take('sheet', {...sheet, damage: 'ช่างสมหมายซ่อมไม่ได้'})
+  await take('invitation', invitation('14/1/2570'))
+  await take('record', {...record('14/1/2570', 'again'), present: 'สองฝ่ายและสมหมาย'})
+  t.is((await head.post(`${address}/hiding`, {phrases: 'สมหมาย', reason: 'เจ้าตัวขอ'})).status, 303)
+  t.notRegex((await head.get(address)).text, /สมหมาย/)
+})
+
 test('the example takes disputes to every end', async (t) => {
   const {parts, matter, bySystem} = await centreOffice(t)
   const all = []

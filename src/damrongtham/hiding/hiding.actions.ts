@@ -8,6 +8,7 @@ import {readForm} from '../../platform/http/read-form.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
+import {disputeTexts, hideInDispute} from '../consumer/hidden.ts'
 import {joinedTo} from '../joining/joining.store.ts'
 import {hideInLinks, linkTexts} from '../link/hidden.ts'
 import {searchTextOf} from '../matter/matter.actions.ts'
@@ -64,7 +65,7 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
     matter.spot ?? '',
     ...own.flatMap(({texts}) => texts.map(([, text]) => text)),
   ])
-  texts.push(...(await linkTexts(work.db, id)))
+  texts.push(...(await linkTexts(work.db, id)), ...(await disputeTexts(work.db, id)))
   const input = z.object({
     phrases: optionalText(longestPhrases),
     fileIds: choices((await filesIn(work.db, id)).map((file) => file.id)),
@@ -79,6 +80,7 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
   const reason = hide(given.reason)
   for (const {matter, own} of all) await hideIn(work, matter, own, hide, reason)
   await hideInLinks(work, id, hide)
+  await hideInDispute(work, id, hide)
   for (const fileId of new Set(given.fileIds)) await removeFile(work, fileId, reason)
 }
 

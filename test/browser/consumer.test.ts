@@ -1,0 +1,100 @@
+import test from 'ava'
+import {beginMatter} from '../../src/damrongtham/matter/matter.actions.ts'
+import {matters} from '../../src/damrongtham/matter/matter.store.ts'
+import {matterAddress} from '../../src/damrongtham/matter/matter.ts'
+import {seedProvince} from '../../src/demo/province.ts'
+import {unitNamed} from '../../src/personnel/index.ts'
+import {inWork} from '../../src/platform/work.ts'
+import {villager} from '../support/centre.ts'
+import {consoleCaller} from '../support/console.ts'
+import {axe, tooWide} from './checks.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: seedProvince})
+const viewport = {width: 375, height: 700}
+
+const entry = {
+  receivedOn: '2027-01-04',
+  channel: 'มาด้วยตนเอง',
+  nature: 'consumer',
+  urgent: 0,
+  title: 'ตู้เย็นใหม่ไม่เย็น',
+  what: 'ร้านไม่เปลี่ยนและไม่คืนเงิน',
+  petitionerKind: 'person',
+  replyWay: 'phone',
+  mayShare: 0,
+} as const
+
+test.serial('a consumer’s case goes from the sheet to the sub-committee, on a phone', async (t) => {
+  const {as, parts, url} = house()
+  const unitId = (await unitNamed(parts.db, 'จ.มห'))?.id ?? ''
+  const id = await inWork(parts, await consoleCaller(parts), async (work) => {
+    const {matter} = await beginMatter(work, parts, {unitId, ...entry}, {identity: villager})
+    await matters.change(work, matter, {state: 'ours'})
+    return matter.id
+  })
+  const name = 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัด'
+  const secretary = await as('secretary')
+  const founded = await secretary.request.post('/committees', {
+    form: {kind: 'working-group', unitId, name},
+    headers: {origin: url},
+  })
+  t.is(founded.status(), 200)
+
+  const page = await as('centre-officer', {viewport})
+  const next = (name: string) => page.locator('#next').getByRole('link', {name}).click()
+  const fill = async (fields: Record<string, string>) => {
+    for (const [label, value] of Object.entries(fields)) await page.getByRole('textbox', {name: label}).fill(value)
+  }
+  const send = async (name: string) => {
+    t.deepEqual(await tooWide(page), [])
+    await page.getByRole('button', {name}).click()
+    await page.locator('#consumer').waitFor()
+  }
+  await page.goto(matterAddress(id))
+  await next('กรอกแบบร้องทุกข์')
+  await fill({
+    ชื่อผู้ประกอบธุรกิจ: 'ร้านโขงการไฟฟ้า',
+    สินค้าหรือบริการ: 'ตู้เย็น',
+    ราคา: '12900',
+    ความเสียหาย: 'อาหารเสีย',
+    ความประสงค์: 'ขอเงินคืน',
+  })
+  for (const box of await page.getByRole('checkbox').all()) await box.check()
+  t.deepEqual(await axe(page), [])
+  await send('บันทึกแบบร้องทุกข์')
+
+  for (const [day, result] of [
+    ['8/1/2570', 'จะนัดอีกครั้ง'],
+    ['14/1/2570', 'ยุติการไกล่เกลี่ย'],
+  ] as const) {
+    await next('นัดไกล่เกลี่ย')
+    await fill({วันนัด: day, เวลา: '9.30', สถานที่: 'ห้องไกล่เกลี่ย'})
+    await send('ออกหนังสือเชิญ')
+    await next('บันทึกผลการไกล่เกลี่ย')
+    await fill({ผู้เข้าร่วม: 'ผู้บริโภคและเจ้าของร้าน'})
+    await page.getByLabel(result).check()
+    await send('บันทึกผล')
+  }
+  await page.getByText('ภายใน 13 ก.พ. 2570').first().waitFor()
+  await next('ส่งคณะอนุกรรมการ')
+  await fill({ความเห็นของศูนย์: 'ควรให้ร้านคืนเงิน'})
+  await send('ออกหนังสือส่งเรื่อง')
+  await page.getByRole('link', {name: 'เสนอเข้าที่ประชุม'}).click()
+  await page.getByLabel(name).check()
+  await send('เสนอต่อเลขานุการ')
+  t.deepEqual([...(await axe(page)), ...(await tooWide(page))], [])
+
+  await secretary.goto('/meetings/offers')
+  const offered = await secretary.locator('main').innerText()
+  t.regex(offered, /เรื่องร้องทุกข์ของผู้บริโภค ที่/)
+  t.notRegex(offered, /บัวลา|เจ้าของร้าน/)
+
+  await page.getByRole('link', {name: 'หนังสือส่งคณะอนุกรรมการ', exact: true}).click()
+  t.regex(await page.locator('main').innerText(), /นางบัวลา ผาสุข[\s\S]*ไกล่เกลี่ยแล้ว 2 ครั้ง/)
+  await page.goBack()
+  await next('บันทึกผลจากคณะอนุกรรมการ')
+  await fill({ผลการพิจารณา: 'ให้ร้านคืนเงิน'})
+  await send('บันทึกผล')
+  await page.getByText('รอแจ้งผล').first().waitFor()
+})
