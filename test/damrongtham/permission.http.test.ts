@@ -95,6 +95,16 @@ test('gaps are noted at once, no other paper is asked for later, and a request k
   t.notRegex(JSON.stringify(stored), /089-000-0077/)
 })
 
+test('anybody reads the current edition of a manual, until it is withdrawn', async (t) => {
+  const {first, officer, nobody} = await counter(t)
+  const {location} = await officer.post(`${first}/edition`, {...manual, days: '45', papers: 'โฉนด'})
+  const {text} = await nobody.get('/tell/manuals')
+  t.regex(text, /ค้าของเก่า[\s\S]*45 วัน[\s\S]*โฉนด/)
+  t.notRegex(text, /รูปถ่าย/)
+  await officer.post(`${location}/withdrawal`)
+  t.deepEqual((await nobody.getJson('/tell/manuals')).json().manuals, [])
+})
+
 test('a request whose papers do not come is returned, but not before its day', async (t) => {
   const {first, on} = await counter(t)
   const early = await on('2027-01-20')

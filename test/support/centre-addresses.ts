@@ -77,6 +77,7 @@ export const centreAddresses: Record<string, May> = {
   ...linkForms('links', ['disclosed'], ['centre-head']),
 
   // consumers and permissions
+  'GET /tell/manuals': 'public',
   'GET /damrongtham/matters/:id/consumer/papers/:paper': keeps,
   'GET /damrongtham/matters/:id/consumer/:step': keeps,
   'POST /damrongtham/matters/:id/consumer/:step': keeps,

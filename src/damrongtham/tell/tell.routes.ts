@@ -3,6 +3,7 @@ import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {listsOn} from '../lists.ts'
+import {publicManualRoutes} from '../permission/manual.routes.ts'
 import {thai} from '../telling/telling.ts'
 import {addToMatter, answer, sendMatter} from './tell.actions.ts'
 import {tellDoor} from './tell.door.ts'
@@ -11,6 +12,8 @@ import {matterByReceipt} from './tell.store.ts'
 import {answerInput, petitionerProblems, tellInput, wordsInput} from './tell.ts'
 
 export function tellRoutes(router: Routes, parts: Parts): void {
+  // these are read also while the door is closed
+  publicManualRoutes(router, parts)
   doorRoutes(router, parts, {
     door: tellDoor,
     area: 'tell',
