@@ -49,7 +49,7 @@ async function dispute(t: ExecutionContext, entry: Partial<Entry> = {}, identity
 }
 
 test('mediation from 1 February ends on Sunday 2 May; known unsettled on 3 May, it is referred by 2 June', async (t) => {
-  const {on, page, id} = await dispute(t)
+  const {on, page} = await dispute(t)
   const february = await on('2027-02-01')
   await february.take('sheet', sheet)
   await february.take('invitation', invitation('1/2/2570'))
@@ -63,7 +63,11 @@ test('mediation from 1 February ends on Sunday 2 May; known unsettled on 3 May, 
   await may.take('unsettled', {unsettledWhy: 'expired', unsettledKnownOn: '3/5/2570'})
   t.deepEqual(await may.dues(), {referral: '2027-06-02'})
   await checkAll(may.parts, {full: true})
-  const results = may.parts.db.selectFrom('ruleResult').select('outcome').where('subjectId', '=', id).orderBy('ruleId')
+  const results = may.parts.db
+    .selectFrom('ruleResult')
+    .select('outcome')
+    .where('subject', '=', 'consumer-dispute')
+    .orderBy('ruleId')
   t.deepEqual(
     (await results.execute()).map(({outcome}) => outcome),
     ['met', 'breached', 'due'],
