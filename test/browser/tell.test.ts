@@ -1,0 +1,79 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {seedProvince} from '../../src/demo/province.ts'
+import {axe, tooWide} from './checks.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: seedProvince})
+const viewport = {width: 375, height: 700}
+
+const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click()
+const go = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
+
+/** Sends a matter without scripts, and opens it as the head of the centre, both on a phone. */
+async function sent(title: string) {
+  const {as, visitor, url} = house()
+  const form = {value: 'on', reason: 'เปิดรับเรื่อง'}
+  await (await as('admin')).request.post('/settings/centre.open', {form, headers: {origin: url}})
+  const villager = await visitor({viewport, scripts: 'aborted'})
+  await villager.goto('/sign-in')
+  await go(villager, 'ร้องทุกข์ต่อศูนย์ดำรงธรรม')
+  await villager.getByLabel('เรื่องอะไร').fill(title)
+  await villager.getByLabel('เกิดอะไรขึ้น').fill('เดือดร้อนทั้งหมู่บ้าน')
+  await villager.getByLabel('ตำบลและอำเภอ').selectOption('ดอนตาล ป่าไร่')
+  await villager.getByLabel('ให้ชื่อ แต่ขอให้ปกปิด').check()
+  await villager.getByLabel('ชื่อและนามสกุล').fill('นางบัวลา ผาสุข')
+  await villager.getByLabel('ที่อยู่สำหรับส่งหนังสือ').fill('12 หมู่ 3 ตำบลป่าไร่')
+  await press(villager, 'ส่งเรื่อง')
+  await villager.getByLabel('รหัสติดตามเรื่อง').waitFor()
+  const head = await as('centre-head')
+  await head.setViewportSize(viewport)
+  await head.goto('/damrongtham/matters')
+  await go(head, title)
+  await go(head, 'คัดกรองเรื่อง')
+  return {villager, head}
+}
+
+test.serial('a villager tells the centre, gets a letter, reads the result and says that it helped', async (t) => {
+  const {villager, head} = await sent('ฝายแตก')
+  await head.selectOption('[name=topic]', 'ที่ทำกิน', {force: true})
+  t.deepEqual([...(await axe(head)), ...(await tooWide(head))], [])
+  await press(head, 'บันทึกการคัดกรอง')
+  await go(head, 'แจ้งผู้ร้อง')
+  await head.getByRole('radio', {name: 'หนังสือ'}).check()
+  await press(head, 'บันทึกการแจ้ง')
+  await go(head, 'พิมพ์ฉบับที่มีชื่อและที่อยู่')
+  await press(head, 'เปิดดูและพิมพ์')
+  t.regex(await head.locator('header.letter').innerText(), /นางบัวลา[\s\S]*12 หมู่ 3/)
+  await head.goto(head.url().replace(/\/telling\/.*/, ''))
+  await go(head, 'ยุติเรื่อง')
+  await head.getByRole('radio', {name: 'แก้ไขแล้ว'}).check()
+  await head.getByLabel('ผลและเหตุผล').fill('ซ่อมฝายเสร็จแล้ว')
+  await press(head, 'ยุติเรื่อง')
+  await head.getByText('ยุติเรื่องแล้ว').waitFor()
+  await villager.reload()
+  t.regex(await villager.locator('main').innerText(), /แก้ไขแล้ว[\s\S]*ซ่อมฝายเสร็จแล้ว/)
+  t.deepEqual(await tooWide(villager), [])
+  await villager.getByRole('radio', {name: 'ช่วยได้', exact: true}).check()
+  await press(villager, 'ส่งคำตอบ')
+  await villager.getByText('ได้รับคำตอบแล้ว').waitFor()
+  await head.reload()
+  t.regex(await head.locator('#told').innerText(), /ช่วยได้/)
+})
+
+test.serial('the centre hands an accusation to HR, and then sees nothing of it', async (t) => {
+  const {villager, head} = await sent('ปลัดเรียกเงิน')
+  await head.getByRole('radio', {name: 'กล่าวหาเจ้าหน้าที่'}).check()
+  await press(head, 'บันทึกการคัดกรอง')
+  await head.getByLabel('กล่าวหาผู้ใด').fill('ปลัดอำเภอ')
+  await head.getByRole('radio', {name: 'ทุจริต'}).check()
+  await press(head, 'ส่งมอบเรื่อง')
+  await head.getByText('ส่งมอบเรื่องแล้ว').waitFor()
+  t.notRegex(await head.content(), /ปลัด|ป่าไร่|ทั้งหมู่บ้าน/)
+  t.deepEqual([...(await axe(head)), ...(await tooWide(head))], [])
+  await villager.reload()
+  t.regex(await villager.locator('main').innerText(), /ส่งให้กลุ่มงานบริหารทรัพยากรบุคคล/)
+  const hr = await house().as('hr-head')
+  await hr.goto('/integrity/complaints')
+  t.regex(await hr.locator('main').innerText(), /ปลัดเรียกเงิน/)
+})
