@@ -28,8 +28,9 @@ test('matters are found by parts of words, number and filters; one handed over o
   }
   for (const [query, found] of Object.entries(wanted))
     t.deepEqual(numbers((await officer.getJson(`${list}?${query}`)).json().items), found, query)
-  const {items} = (await governor.getJson(`${list}?q=3/2570`)).json()
-  t.like(items, [{href: null, title: null, topic: null, place: null, toldOn: '2027-01-08'}])
+  t.deepEqual(numbers((await governor.getJson(list)).json().items), [2, 1])
+  const {items} = (await officer.getJson(`${list}?q=3/2570`)).json()
+  t.like(items, [{title: null, topic: null, place: null, toldOn: '2027-01-08'}])
   t.notRegex((await governor.get(list)).text, /ปลัดเรียก/)
 })
 

@@ -3,6 +3,7 @@ import {checkAll} from '../../src/compliance/index.ts'
 import {tellingDemo} from '../../src/damrongtham/telling/demo.ts'
 import {consoleCaller} from '../support/console.ts'
 import {refusedAt} from '../support/dockets.ts'
+import {linkOffice} from '../support/links.ts'
 import {openCentre} from '../support/petitions.ts'
 
 const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
@@ -53,6 +54,17 @@ test('an answer is not told before it is checked, and the result only once', asy
   await one.put({state: 'sent'})
   await one.put({state: 'checked'})
   await take(one, 'telling', {...result, words: 'ซ่อมใหม่ทั้งสายแล้ว'})
+})
+
+test("the agency's answer is offered for telling once the centre has accepted it", async (t) => {
+  const {sorted, officer} = await linkOffice(t)
+  const one = await sorted()
+  const link = await one.sent()
+  const offered = async () => JSON.stringify((await officer.getJson(`${one.address}/telling`)).json())
+  await link.act(officer, 'answer', {words: 'ถมดินเสร็จแล้ว', onDay: '15/1/2570'})
+  t.notRegex(await offered(), /ถมดิน/)
+  await link.act(officer, 'accepted')
+  t.regex(await offered(), /ถมดิน/)
 })
 
 test('he is told by a way that reaches him, on a day that can be', async (t) => {

@@ -13,7 +13,7 @@ export function itemOf(row: Listed, t: Translate) {
   const known = {id, state, number: matterNumber(row), receivedOn, toldOn}
   if (state === 'handed-over') {
     const badge = stateBadge({state, outcome: null}, t)
-    return {...known, href: null, title: null, urgent: false, topic: null, place: null, badge}
+    return {...known, href: matterAddress(id), title: null, urgent: false, topic: null, place: null, badge}
   }
   const {title, topic} = row
   const place = placeOf({...row, spot: null}) || null

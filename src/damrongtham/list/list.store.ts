@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import type {Ability} from '../../platform/access/ability.ts'
+import {type Ability, canSome} from '../../platform/access/ability.ts'
 import {amongFew, visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {partOf} from '../../platform/db/dialect.ts'
@@ -28,12 +28,16 @@ const shown = [
 
 export type Listed = Pick<MatterTable, (typeof shown)[number]>
 
+/** A reader above the centre may be the one whom a matter that was handed over is against: he gets counts, never its row. */
+const forRows = (ability: Ability, action: string) =>
+  action === 'know' && !canSome(ability, 'keep', matterSubject) ? 'read' : action
+
 /** Nearly all matters are the province's, so no index should look them up by it. */
 export const mattersFor = (db: Reader, ability: Ability, action = 'read') =>
   db
     .selectFrom('matter')
     .select(shown)
-    .where(amongFew(visible(ability, action, matterSubject, 'matter')))
+    .where(amongFew(visible(ability, forRows(ability, action), matterSubject, 'matter')))
 
 type Values = Record<string, string | number | undefined>
 

@@ -1,8 +1,10 @@
 import {numberInForce} from '../../compliance/index.ts'
+import type {Reader} from '../../platform/db/database.ts'
 import {officeNames} from '../../platform/decision/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays} from '../../platform/thai/day.ts'
 import {below} from '../desk/matter-form.ts'
+import {entriesOf, linksOf} from '../link/link.store.ts'
 import {isOpen} from '../matter/matter.ts'
 import type {Section, Way} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -24,11 +26,19 @@ export async function closingWords({db}: Pick<Parts, 'db'>, {id, state}: MatterT
   return last?.kind === 'closed' ? last.words : null
 }
 
+/** The last answer of each agency that the centre has accepted. */
+async function checkedAnswers(db: Reader, matterId: string): Promise<string> {
+  const ids = (await linksOf(db, matterId)).flatMap(({id, state, past}) => (state === 'checked' && !past ? id : []))
+  const answers = ids.length > 0 ? (await entriesOf(db, ids)).filter(({kind}) => kind === 'answer') : []
+  const inOrder = answers.toSorted((one, other) => (one.id < other.id ? -1 : 1))
+  return [...new Map(inOrder.map(({linkId, words}) => [linkId, words])).values()].join('\n')
+}
+
 /** What there is to tell, for the officer to begin from. */
 export async function usualWords(parts: Parts, matter: MatterTable): Promise<string> {
   const {state, agencyId} = matter
   if (state === 'closed') return (await closingWords(parts, matter)) ?? ''
-  if (state === 'checked') return ''
+  if (state === 'checked') return checkedAnswers(parts.db, matter.id)
   const agency = state === 'sent' && agencyId ? (await officeNames(parts, parts.db, agencyId)).unit : ''
   return thai(`telling.usual.${state === 'new' ? 'ours' : state}`, {agency})
 }
