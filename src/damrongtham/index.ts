@@ -5,6 +5,9 @@ import type {Slice} from '../platform/slice.ts'
 import {counter} from './counter/counter.ts'
 import {docketListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
+import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
+import {visitRecords} from './field/visit.store.ts'
+import {outings} from './mobile/outing.store.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {deskAddress, matterSubject} from './matter/matter.ts'
 import {layouts} from './outside/outside.store.ts'
@@ -27,10 +30,11 @@ export const damrongtham: Slice = {
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
   door: {...tellDoor, read: async () => (await import('./tell/tell.routes.ts')).tellRoutes},
-  records: {...matterRecords, ...layouts.record, ...counter.records, ...link.linkRecords},
+  records: {...matterRecords, ...visitRecords, ...outings.record, ...layouts.record, ...counter.records, ...link.linkRecords},
   listeners: (parts) => [
     docketListener(parts),
     resultListener,
+    takeBackHandedOver,
     ...counter.listeners,
     ...link.linkListeners,
     {hears: [matterSubject], listen: later(async () => (await import('./report/standing.store.ts')).keepStandings)},
@@ -41,7 +45,9 @@ export const damrongtham: Slice = {
       ? (await import('./report/agencies.page.ts')).riskPanels(parts, caller, of, lang)
       : link.linkPanels(parts, caller, of, lang),
   judged: [...counter.judged, link.judgedLink, judgedMatters],
-  offers: counter.offers,
+  offers: {[matterSubject]: offeredMatters, ...counter.offers},
+  ties: handedOverTies,
+  abilities: handedOverAbilities,
   tiles: link.linkTiles,
   tasks: async (...asked) =>
     (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),

@@ -3,11 +3,13 @@ import {consumerRoutes} from './consumer/consumer.routes.ts'
 import {deskRoutes} from './desk/desk.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
 import {handoverRoutes} from './handover/handover.routes.ts'
+import {visitRoutes} from './field/visit.routes.ts'
 import {hidingRoutes} from './hiding/hiding.routes.ts'
 import {joiningRoutes} from './joining/joining.routes.ts'
 import {linkRoutes} from './link/link.routes.ts'
 import {listRoutes} from './list/list.routes.ts'
 import {matterRoutes} from './matter/matter.routes.ts'
+import {outingRoutes} from './mobile/outing.routes.ts'
 import {outsideRoutes} from './outside/outside.routes.ts'
 import {permissionRoutes} from './permission/permission.routes.ts'
 import {petitionerRoutes} from './petitioner/petitioner.routes.ts'
@@ -24,6 +26,8 @@ export const routes: DefinePages = (router, parts) => {
   hidingRoutes(router, parts)
   reportRoutes(router, parts)
   outsideRoutes(router, parts)
+  visitRoutes(router, parts)
+  outingRoutes(router, parts)
   matterRoutes(router, parts)
   consumerRoutes(router, parts)
   permissionRoutes(router, parts)

@@ -2,8 +2,10 @@
 
 import {consumerSection} from './consumer/consumer.page.ts'
 import {petitionerSection, relatedSection} from './desk/desk.sections.ts'
+import {visitSection} from './field/visit.page.ts'
 import {linkSection} from './link/link.section.ts'
 import type {Section} from './matter/section.ts'
+import {outingSection} from './mobile/outing.page.ts'
 import {outsideSection} from './outside/outside.page.ts'
 import {sortingSection} from './sorting/sorting.ts'
 import {tellingSection} from './telling/telling.page.ts'
@@ -20,6 +22,8 @@ export const sections: Section[] = [
   // consumers
   consumerSection,
   // in the field
+  visitSection,
+  outingSection,
   // other systems
   outsideSection,
 ]

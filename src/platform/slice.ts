@@ -163,6 +163,13 @@ export type OfferKind = {
     which: {ids: string[]} | {most: number},
   ): Promise<Offer[]>
   concerned(db: Reader, id: string): Promise<Concerned[]>
+  /** Message keys: what to write to the committee, and why it must not be told these words. */
+  note?: {
+    help: string
+    problem(parts: Pick<Parts, 'keys'> & {db: Reader}, id: string, note: string): Promise<string | null>
+  }
+  /** Whoever reads the record reads what the minutes say of it, once they are sent out. */
+  hearsMinutes?: true
 }
 
 /** The numbers of a rule of law; `periods` are in order of time, and `href` is the page that explains them. */

@@ -97,6 +97,27 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/permissions/requests/:id/papers/:paper': reads,
 
   // in the field
+  'GET /damrongtham/matters/:id/visits/new': keeps,
+  'POST /damrongtham/matters/:id/visits/new': keeps,
+  'GET /damrongtham/matters/:id/visits/:visit/edit': keeps,
+  'POST /damrongtham/matters/:id/visits/:visit/edit': keeps,
+  'GET /damrongtham/matters/:id/outing': keeps,
+  'POST /damrongtham/matters/:id/outing': keeps,
+  'GET /damrongtham/mobile/new': keeps,
+  'POST /damrongtham/mobile/new': keeps,
+  'GET /damrongtham/mobile/:id/edit': keeps,
+  'POST /damrongtham/mobile/:id/edit': keeps,
+  'GET /damrongtham/mobile/:id/postponement': keeps,
+  'POST /damrongtham/mobile/:id/postponement': keeps,
+  'GET /damrongtham/mobile/:id/cancellation': keeps,
+  'POST /damrongtham/mobile/:id/cancellation': keeps,
+  'GET /damrongtham/mobile/:id/result': keeps,
+  'POST /damrongtham/mobile/:id/result': keeps,
+  'GET /damrongtham/matters/:id/visits/:visit/print': reads,
+  'GET /damrongtham/mobile': reads,
+  'GET /damrongtham/mobile/print': reads,
+  'GET /damrongtham/mobile/:id': reads,
+  'GET /damrongtham/mobile/:id/print': reads,
 
   // reports
   'GET /damrongtham/reports': reads,

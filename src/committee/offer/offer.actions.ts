@@ -64,6 +64,10 @@ export async function offerRecords(work: Work, parts: Parts, given: OfferInput):
     field: 'ids',
     message: {key: 'offer.problem.thereAlready', values: {title}},
   }))
+  for (const id of ids) {
+    const key = note && (await kind.note?.problem({db: work.db, keys: parts.keys}, id, note))
+    if (key && !problems.some(({field}) => field === 'note')) problems.push({field: 'note', message: {key}})
+  }
   if (problems.length > 0) throw invalid(problems)
   for (const {id: subjectId, unitId, title, background, proposal, secret} of offers) {
     const row = {

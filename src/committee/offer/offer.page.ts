@@ -74,7 +74,7 @@ export function offeringPage(of: Offering, given: Given, reader: MeetingReader) 
       name: 'note',
       kind: 'textarea',
       label: 'offer.field.note',
-      help: 'offer.field.noteHelp',
+      help: kind.note?.help ?? 'offer.field.noteHelp',
       optional: true,
       max: 4000,
     },

@@ -27,7 +27,10 @@ export const offerPanels: PanelsFor = async (parts, caller, {subject, id}, lang)
   const offers = (await offersOf(db, subject, [id])).filter(({state}) => state !== 'placed')
   if (items.length + offers.length === 0 && !mayOffer) return []
   const model = {
-    items: items.map((item) => itemSaid(item, ability, t)),
+    items: items.map((item) => ({
+      ...itemSaid(item, ability, t),
+      minutes: kind.hearsMinutes ? minutesSaid(item, ability, t) : null,
+    })),
     offers: offers.map((offer) => offerSaid(offer, mayOffer, t)),
     cite: subject === 'Order' && (await draftToCite(db, ability, id)) ? citationAddress(id) : null,
     make: mayOffer ? `${offersAddress}/new?${new URLSearchParams({subject, id})}` : null,
@@ -52,6 +55,13 @@ function itemSaid(item: SourcedItem, ability: Ability, t: Translate) {
         ? decidedIn({text: decided, carried}, t)
         : null,
   }
+}
+
+function minutesSaid(item: SourcedItem, ability: Ability, t: Translate) {
+  const {minutesState: state, secrecy, background, discussion} = item
+  if (state === null || state === 'draft' || item.state === 'withdrawn') return null
+  if (secrecy !== 'open' && !can(ability, 'read', 'AgendaItem', item)) return null
+  return {label: t(`offer.minutes.${state}`), paragraphs: [background, discussion].filter((each) => each !== null)}
 }
 
 function offerSaid(

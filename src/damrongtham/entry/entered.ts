@@ -2,8 +2,9 @@
 import type {State} from '../../platform/http/context.ts'
 import type {Work} from '../../platform/work.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {tieToOuting} from '../mobile/outing.actions.ts'
 
 /** `sent` is the form; its hidden field `mobile` holds what `?mobile=` said. */
 type Entered = (work: Work, matter: MatterTable, sent: State['body']) => Promise<unknown>
 
-export const whenEntered: Entered[] = []
+export const whenEntered: Entered[] = [tieToOuting]

@@ -59,6 +59,20 @@ export const centreSettings = {
     ] as string[],
     max: 400,
   },
+  'centre.services': {
+    kind: 'list',
+    default: [
+      'ให้คำปรึกษากฎหมาย',
+      'ข้อมูลข่าวสาร',
+      'คุ้มครองผู้บริโภค',
+      'ทะเบียนและบัตร',
+      'สุขภาพ',
+      'เกษตรและปศุสัตว์',
+      'สวัสดิการและแรงงาน',
+      'อื่น ๆ',
+    ] as string[],
+    max: 60,
+  },
   'centre.places': {
     kind: 'list',
     default: [

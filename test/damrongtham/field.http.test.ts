@@ -1,0 +1,130 @@
+import test, {type ExecutionContext} from 'ava'
+import {names} from '../../src/damrongtham/field/hard-case.ts'
+import {readCoordinates} from '../../src/damrongtham/field/visit.ts'
+import type {Client} from '../support/app.ts'
+import {centreOffice, villager} from '../support/centre.ts'
+import {committeeIn, memberOf} from '../support/committees.ts'
+import {samples} from '../support/files.ts'
+import {htmlProblems} from '../support/html.ts'
+import {send} from '../support/meetings.ts'
+import {documentOf} from '../support/word.ts'
+
+const visit = {visitedOn: '12/1/2570', place: 'สะพานห้วยบังอี่', visitors: 'นายก้อง\nนางแก้ว', found: 'คอสะพานทรุด <b>'}
+const picture = {field: 'files', name: 'สะพาน.png', bytes: samples.png}
+
+type Page = {
+  sections: {main: {model: {visits?: {edit: string; print: string; pictures: {id: string; src: string}[]}[]}}[]}
+}
+const visitsIn = (page: Page) => page.sections.main.flatMap(({model}) => model.visits ?? [])
+
+test('coordinates are read as phones write them, and refused when they are the wrong way round', (t) => {
+  for (const typed of ['16.5453,104.7235', '๑๖.๕๔๕๓ ๑๐๔.๗๒๓๕', '(16.5453° N, 104.7235° E)'])
+    t.is(readCoordinates(typed), '16.545300, 104.723500')
+  for (const typed of ['104.7235, 16.5453', '16.5', '16.5, 181.0', 'ข้างวัด']) t.is(readCoordinates(typed), null)
+})
+
+test('a site visit is recorded with its pictures, corrected once by two tabs, and printed', async (t) => {
+  const {parts, officer, governor, contact, matter} = await centreOffice(t)
+  const {address, page, put} = await matter()
+  const add = `${address}/visits/new`
+  t.deepEqual(await htmlProblems((await officer.get(add)).text), [])
+  const wrong = await officer.postJson(add, {...visit, visitedOn: '3/1/2570', coordinates: '104.7, 16.5', found: ''})
+  t.deepEqual(Object.keys(wrong.json().error.fields).sort(), ['coordinates', 'found', 'visitedOn'])
+  t.is((await governor.post(add, visit)).status, 403)
+  t.is((await officer.upload(add, {...visit, coordinates: '16.5, 104.7'}, picture)).status, 303)
+  const [{edit = '', print = '', pictures: [shown] = []} = {}] = visitsIn(await page())
+  t.deepEqual(await htmlProblems((await officer.get(address)).text), [])
+  t.deepEqual([(await governor.get(shown?.src ?? '')).status, (await contact.get(shown?.src ?? '')).status], [200, 404])
+  const word = await fetch(`${officer.url}${print}?as=word`, {headers: {cookie: officer.cookie ?? ''}})
+  t.regex(await documentOf(new Uint8Array(await word.arrayBuffer())), /16\.500000[\s\S]*คอสะพานทรุด[\s\S]*png/)
+
+  t.regex((await officer.get(edit)).text, /16\.500000, 104\.700000/)
+  await send(t, officer, edit, {...visit, found: 'ตอม่อร้าว', remove: shown?.id ?? '', version: '1'})
+  const second = await officer.post(edit, {...visit, found: 'ราวสะพานหัก', version: '1'})
+  t.is(second.status, 409)
+  t.regex(second.text, /ตอม่อร้าว[\s\S]*ราวสะพานหัก/)
+  t.like(visitsIn(await page())[0], {found: 'ตอม่อร้าว', pictures: {length: 0}})
+  t.regex((await page()).notes[0].words, /คอสะพานทรุด/)
+  t.notRegex(JSON.stringify(await parts.db.selectFrom('eventPayload').selectAll().execute()), /สะพาน|104\.7|นายก้อง/)
+  await put({state: 'closed'})
+  t.is((await officer.post(add, visit)).status, 409)
+})
+
+test("a third person's data are hidden in a site visit too", async (t) => {
+  const {head, matter} = await centreOffice(t)
+  const {address} = await matter()
+  await send(t, head, `${address}/visits/new`, {...visit, found: 'นายสมปอง ทองดี ป่วยติดเตียง'})
+  await send(t, head, `${address}/hiding`, {phrases: 'สมปอง ทองดี', reason: 'เจ้าของข้อมูลขอ'})
+  t.notRegex((await head.get(address)).text, /สมปอง/)
+})
+
+test('a summary names the petitioner by his whole name, his first name with a title, or his number', (t) => {
+  for (const text of ['บัวลา  ผาสุข แจ้งว่า', 'คุณบัวลาแจ้งว่า', 'โทร ๐๘๑ ๐๐๐ ๐๐๑๒']) t.true(names(text, villager), text)
+  t.false(names('ผู้ร้องขอให้อยู่อย่างผาสุข', villager))
+})
+
+/** A matter that was offered to a fact-finding committee, whose meeting is today. */
+async function offered(t: ExecutionContext) {
+  const office = await centreOffice(t)
+  const {parts, province, officer} = office
+  const one = await office.matter({title: 'นางบัวลาร้องเรื่องถนน', what: 'นางบัวลา ผาสุข แจ้งว่าถนนขาด'})
+  const committeeId = await committeeIn(parts, province, {kind: 'fact-finding'})
+  const seats = []
+  for (const [at, capacity] of ['chair', 'member', 'member'].entries())
+    seats.push(await memberOf(parts, committeeId, {capacity, name: `นายกรรมการ ที่${at}`}))
+  const secretary = await office.as('committee-secretary')
+  const offer = {subject: 'Matter', ids: one.id, committeeId}
+  t.regex((await officer.post('/meetings/offers', {...offer, note: 'นางบัวลาแจ้ง'})).text, /ใช้คำว่า “ผู้ร้อง”/)
+  await send(t, officer, '/meetings/offers', {...offer, note: 'สองหน่วยงานเกี่ยงกันซ่อม'})
+  const meeting = await send(t, secretary, '/meetings', {
+    committeeId,
+    heldOn: '15/1/2570',
+    startsAt: '09:30',
+    place: 'ห้อง 1',
+  })
+  async function place() {
+    const [{place: at}] = (await secretary.getJson('/meetings/offers')).json().items
+    return send(t, secretary, at, {meetingId: meeting.split('/').at(-1) ?? '', part: '4', version: '1'})
+  }
+  return {...office, ...one, secretary, seats, meeting, place}
+}
+
+const traces = async (who: Client, addresses: string[]) =>
+  (
+    await Promise.all(addresses.map(async (at) => (/เกี่ยงกัน|ป่าไร่|ร่วมกันซ่อม/.test((await who.get(at)).text) ? at : [])))
+  ).flat()
+
+test('a committee decides a hard matter without its petitioner, and keeps nothing readable once HR has it', async (t) => {
+  const {officer, secretary, seats, meeting, place, address, put} = await offered(t)
+  const item = await place()
+  t.notRegex((await secretary.get(item)).text, /บัวลา/)
+  t.is((await secretary.get(address)).status, 404)
+  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'})
+  for (const memberId of seats) await send(t, secretary, `${meeting}/arrivals`, {memberId})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'ให้ร่วมกันซ่อม', version: '1'})
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  const discussion = `${meeting}/minutes/items/${item.split('/').at(-1)}`
+  const {version} = (await secretary.getJson(discussion)).json().form
+  await send(t, secretary, discussion, {discussion: 'แขวงรับว่าเป็นถนนของตน', version: String(version)})
+  t.notRegex((await officer.get(address)).text, /แขวงรับว่า/, 'a draft stays with the secretary')
+  await send(t, secretary, `${meeting}/minutes/sending`)
+  t.regex((await officer.get(address)).text, /ร่วมกันซ่อม[\s\S]*ยังไม่รับรอง[\s\S]*แขวงรับว่า/)
+  const pages = [item, meeting, `${meeting}/print`, `${meeting}/minutes`, `${meeting}/minutes/print`, '/resolutions']
+  t.true((await traces(secretary, pages)).length >= 4)
+  await put({state: 'handed-over'})
+  t.deepEqual(await traces(secretary, pages), [])
+})
+
+test('a matter that is handed over leaves the secretary, or the agenda', async (t) => {
+  const waiting = await offered(t)
+  await waiting.put({state: 'handed-over'})
+  t.is((await waiting.secretary.getJson('/meetings/offers')).json().total, 0)
+  const {parts, secretary, meeting, place, put} = await offered(t)
+  const item = await place()
+  await put({state: 'handed-over'})
+  t.deepEqual(await traces(secretary, [item, meeting, `${meeting}/print`]), [])
+  t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+})
