@@ -111,8 +111,11 @@ async function showOffering(ctx: Ctx, parts: Parts, given: Given): Promise<void>
   const id = asked.id && idPattern.test(asked.id) ? asked.id : null
   const named = id === null ? [] : await kind.offers(parts, ability, {ids: [id]})
   if (id !== null && named.length === 0) throw notFound()
-  const others = (await kind.offers(parts, ability, {most: mostOffered})).filter((each) => each.id !== id)
-  const offers = [...named, ...others]
+  // what was ticked stays in a refused form, also if it is not among those offered unasked
+  const ids = [given.values?.ids ?? []].flat().map(String).slice(0, mostOffered)
+  const ticked = ids.length === 0 ? [] : await kind.offers(parts, ability, {ids})
+  const all = [...named, ...ticked, ...(await kind.offers(parts, ability, {most: mostOffered}))]
+  const offers = [...new Map(all.map((each) => [each.id, each])).values()]
   const [first] = offers
   const read = {
     subject,

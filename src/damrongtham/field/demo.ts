@@ -3,10 +3,9 @@ import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import {type Caller, inWork, type Work} from '../../platform/work.ts'
-import {enterMatter} from '../entry/entry.actions.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matters} from '../matter/matter.store.ts'
-import {cancelOuting, planOuting, postponeOuting, reportOuting} from '../mobile/outing.actions.ts'
+import {cancelOuting, planOuting, postponeOuting, reportOuting, tieToOuting} from '../mobile/outing.actions.ts'
 import {serviceField} from '../mobile/outing.ts'
 import {recordVisit} from './visit.actions.ts'
 
@@ -21,7 +20,7 @@ const plan = [
   [42, 'นิคมคำสร้อย นาอุดม', 'บ้านนาอุดม หมู่ 5'],
 ] as const
 
-async function outingsDemo(work: Work, parts: Parts, unitId: string): Promise<void> {
+async function outingsDemo(work: Work, unitId: string): Promise<void> {
   const officers = `${work.actor.name}\nปลัดอำเภอประจำตำบล\nนิติกรสำนักงานยุติธรรมจังหวัด`
   const version = '1'
   for (const [days, place, villages] of plan) {
@@ -36,17 +35,27 @@ async function outingsDemo(work: Work, parts: Parts, unitId: string): Promise<vo
       const body = {version, people: String(70 - days / 7), ...Object.fromEntries(served)}
       await reportOuting(work, id, {body, uploads: []})
     }
-    if (days !== -7) continue
-    const what = 'ประปาหมู่บ้านขุ่นและไหลอ่อนตั้งแต่ต้นฤดูแล้ง'
-    const channel = 'ลงพื้นที่/หน่วยเคลื่อนที่เร็ว'
-    const body = {what, place, channel, receivedOn: onDay, nature: 'complaint', petitionerKind: 'group', mobile: id}
-    await enterMatter(work, parts, unitId, {...body, topic: 'ถนน น้ำ และไฟฟ้า', name: 'ชาวบ้านป่าไร่ หมู่ 4'})
   }
+}
+
+/** The outing at which one of the last matters was taken. Its result is awaited. */
+async function lastOutingDemo(work: Work, unitId: string): Promise<void> {
+  const earlier = matters.all(work.db, work.ability).where('receivedOn', '<', work.today)
+  const matter = await earlier.where('subdistrict', 'is not', null).orderBy('id', 'desc').executeTakeFirstOrThrow()
+  const mobile = await planOuting(work, unitId, {
+    onDay: typed(matter.receivedOn),
+    place: `${matter.district} ${matter.subdistrict}`,
+    villages: `บ้าน${matter.subdistrict} ${matter.spot ?? ''}`,
+    officers: work.actor.name,
+  })
+  await matters.change(work, matter, {channel: 'ลงพื้นที่/หน่วยเคลื่อนที่เร็ว'})
+  await tieToOuting(work, matter, {mobile})
 }
 
 export const fieldDemo = (parts: Parts, officer: Caller, unitId: string): Promise<void> =>
   inWork(parts, officer, async (work) => {
-    await outingsDemo(work, parts, unitId)
+    await outingsDemo(work, unitId)
+    await lastOutingDemo(work, unitId)
     const open = matters.all(work.db, work.ability).where('state', 'in', ['new', 'ours', 'sent'])
     for (const matter of await open.where('topic', '=', 'ที่ทำกิน').orderBy('id', 'desc').limit(2).execute()) {
       const body = {
