@@ -3,13 +3,13 @@ import {canSome} from '../platform/access/ability.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {counter} from './counter/counter.ts'
-import {docketListener} from './handover/listener.ts'
-import * as link from './link/index.ts'
 import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
 import {visitRecords} from './field/visit.store.ts'
-import {outings} from './mobile/outing.store.ts'
+import {docketListener} from './handover/listener.ts'
+import * as link from './link/index.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {deskAddress, matterSubject} from './matter/matter.ts'
+import {outings} from './mobile/outing.store.ts'
 import {layouts} from './outside/outside.store.ts'
 import {tellDoor} from './tell/tell.door.ts'
 import {judgedMatters} from './telling/judged.ts'
@@ -30,7 +30,14 @@ export const damrongtham: Slice = {
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
   door: {...tellDoor, read: async () => (await import('./tell/tell.routes.ts')).tellRoutes},
-  records: {...matterRecords, ...visitRecords, ...outings.record, ...layouts.record, ...counter.records, ...link.linkRecords},
+  records: {
+    ...matterRecords,
+    ...visitRecords,
+    ...outings.record,
+    ...layouts.record,
+    ...counter.records,
+    ...link.linkRecords,
+  },
   listeners: (parts) => [
     docketListener(parts),
     resultListener,

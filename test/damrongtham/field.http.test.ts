@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {names} from '../../src/damrongtham/field/hard-case.ts'
 import {readCoordinates} from '../../src/damrongtham/field/visit.ts'
+import {docketAddress} from '../../src/integrity/docket/docket.ts'
 import type {Client} from '../support/app.ts'
 import {centreOffice, villager} from '../support/centre.ts'
 import {committeeIn, memberOf} from '../support/committees.ts'
@@ -127,4 +128,20 @@ test('a matter that is handed over leaves the secretary, or the agenda', async (
   await put({state: 'handed-over'})
   t.deepEqual(await traces(secretary, [item, meeting, `${meeting}/print`]), [])
   t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+})
+
+test('the visits of a matter go to HR with it', async (t) => {
+  const {parts, officer, as, matter} = await centreOffice(t)
+  const hr = await as('hr-head')
+  const {address} = await matter()
+  await officer.upload(`${address}/visits/new`, visit, picture)
+  await send(t, officer, `${address}/handover`, {category: 'corruption', against: 'ปลัดอำเภอ', version: '1'})
+  t.deepEqual(await parts.db.selectFrom('siteVisit').select('id').execute(), [])
+  const files = await parts.db.selectFrom('file').select('subject').execute()
+  t.deepEqual(
+    files.map(({subject}) => subject === 'SiteVisit'),
+    [false],
+  )
+  const {docketId} = await parts.db.selectFrom('handover').select('docketId').executeTakeFirstOrThrow()
+  t.regex((await hr.get(docketAddress(docketId))).text, /คอสะพานทรุด/)
 })

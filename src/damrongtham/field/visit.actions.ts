@@ -2,14 +2,13 @@ import type {State, Upload} from '../../platform/http/context.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {conflict} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
-import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
 import {keepPictures, pictureProblems} from './pictures.ts'
-import {visits, visitsOf} from './visit.store.ts'
-import {longest, visitInput, visitSubject} from './visit.ts'
+import {visits} from './visit.store.ts'
+import {visitInput, visitSubject} from './visit.ts'
 
 type Keys = Pick<Parts, 'keys'>
 type Sent = {body: State['body']; uploads: readonly Upload[]}
@@ -38,17 +37,4 @@ export async function correctVisit(work: Work, {keys}: Keys, matterId: string, i
     .map((name) => `${names[name]}: ${visit[name]}`)
   if (former.length > 0)
     await addNote(work, {keys}, matter, {kind: 'note', words: ['บันทึกการลงพื้นที่ก่อนแก้ไข', ...former].join('\n')})
-}
-
-/** For a locked matter, whose event says why. @returns whether anything was hidden */
-export async function hideInVisits(work: Work, matterId: string, hide: (text: string) => string): Promise<boolean> {
-  let any = false
-  for (const visit of await visitsOf(work.db, matterId)) {
-    const {place, visitors, found} = visit
-    const changes = {place: hide(place).slice(0, longest.place).trim(), visitors: hide(visitors), found: hide(found)}
-    if (!differs(visit, changes)) continue
-    await visits.update(work, visit, changes)
-    any = true
-  }
-  return any
 }

@@ -2,6 +2,7 @@
 import {z} from 'zod'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
+import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {arabicDigits} from '../../platform/thai/digits.ts'
 import {matterAddress} from '../matter/matter.ts'
@@ -30,6 +31,10 @@ export type VisitTable = {
 export const visitSubject = 'SiteVisit'
 
 export const visitAddress = (matterId: string, id: string): string => `${matterAddress(matterId)}/visits/${id}`
+
+/** A visit as one text, as it goes to HR with its matter. */
+export const visitInWords = ({visitedOn, place, coordinates, visitors, found}: VisitTable): string =>
+  `ลงพื้นที่ ${formatDay(visitedOn, 'th', 'short')} ${place}${coordinates ? ` (${coordinates})` : ''}\n${visitors}\n${found}`
 
 const degrees = String.raw`(-?\d{1,3}\.\d+)\s*°?\s*`
 const pair = new RegExp(String.raw`^\(?${degrees}N?[\s,;]+${degrees}E?\)?$`, 'i')

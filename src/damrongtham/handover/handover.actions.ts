@@ -4,12 +4,15 @@ import {conflict} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Work} from '../../platform/work.ts'
+import {visits, visitsOf} from '../field/visit.store.ts'
+import {visitInWords} from '../field/visit.ts'
 import {filesIn} from '../hiding/hiding.actions.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {taken, takenAt} from '../mobile/outing.store.ts'
 import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
 import {thai} from '../telling/telling.ts'
 import {handovers} from './handover.store.ts'
@@ -53,6 +56,9 @@ export async function handOver(work: Work, parts: Parts, id: string, {version, .
     for (const file of files) await removeFile(work, file.id)
     for (const telling of await tellingsOf(work.db, [row.id])) await tellings.remove(work, telling, 'emptied')
     for (const note of written) await notes.remove(work, note, 'emptied')
+    for (const visit of await visitsOf(work.db, row.id)) await visits.remove(work, visit, 'emptied')
+    const outing = await takenAt(work.db, row.id)
+    if (outing) await taken.remove(work, outing, 'emptied')
     await petitioners.update(work, petitioner, {identitySealed: null, nameIndex: null, phoneIndex: null})
     const tie = {docketId, complainantId: complainantIds[at] ?? null, handedOn: work.today, toldOn: row.toldOn}
     await handovers.insert(work, {matterId: row.id, ...tie})
@@ -75,7 +81,8 @@ async function contentOf({db}: Work, {keys}: Parts, row: MatterTable) {
       .map(({kind, onDay, words}) => {
         const values = {kind: thai(`matter.kind.${kind}`), day: formatDay(onDay, 'th', 'short')}
         return `${thai('handover.noted', values)}\n${words}`
-      }),
+      })
+      .concat((await visitsOf(db, row.id)).map(visitInWords)),
     identity: identity && {...identity, nationalId: null},
     wantsSecrecy: row.petitionerKind === 'secret',
     receiptHash: petitioner.receiptHash,

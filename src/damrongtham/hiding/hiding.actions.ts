@@ -87,7 +87,7 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
 async function hideIn(work: Work, matter: MatterTable, own: Written[], hide: (text: string) => string, reason: string) {
   // the mark may be longer than what it stands for
   const hidden = (column: string, text: string) =>
-    column === 'title' || column === 'spot' ? hide(text).slice(0, 255).trim() : hide(text)
+    ['title', 'spot', 'place'].includes(column) ? hide(text).slice(0, 255).trim() : hide(text)
   const {title, what, spot} = matter
   const changes = {title: hidden('title', title), what: hide(what), spot: spot && hidden('spot', spot)}
   const touched = own.filter(({texts}) => texts.some(([, text]) => hide(text) !== text))

@@ -1,6 +1,7 @@
 // The texts that other nouns keep about a matter.
 import type {Reader, Writer} from '../../platform/db/database.ts'
 import {anyTable, type Table} from '../../platform/with-events.ts'
+import {visitSubject} from '../field/visit.ts'
 import {entrySubject} from '../link/link.ts'
 import {noteSubject} from '../matter/matter.ts'
 
@@ -11,6 +12,7 @@ const kinds: Kind[] = [
   {table: 'matterNote', by: 'matterId', columns: ['words'], files: noteSubject},
   {table: 'link', by: 'matterId', columns: ['title', 'what', 'spot']},
   {table: 'linkEntry', by: 'linkId', through: true, columns: ['words'], files: entrySubject},
+  {table: 'siteVisit', by: 'matterId', columns: ['place', 'visitors', 'found'], files: visitSubject},
   {table: 'consumerDispute', by: 'id', columns: ['damage', 'wish', 'evidence']},
 ]
 
