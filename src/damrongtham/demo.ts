@@ -7,6 +7,7 @@ import {addDays, type Day, daysBetween, weekdayOf} from '../platform/thai/day.ts
 import {fiscalYearOf, fiscalYearStart} from '../platform/thai/fiscal-year.ts'
 import {type Caller, inWork} from '../platform/work.ts'
 import {firstNames, lastNames, stories} from './demo-stories.ts'
+import {fieldDemo} from './field/demo.ts'
 import {type Lists, listsOn} from './lists.ts'
 import {beginMatter} from './matter/matter.actions.ts'
 
@@ -66,4 +67,5 @@ export async function demo(parts: Parts): Promise<void> {
     await inWork({...parts, clock: clockOn(day)}, officer, async (work) => {
       for (const {entry, identity} of some) await beginMatter(work, parts, {unitId, ...entry}, {identity})
     })
+  await fieldDemo(parts, officer, unitId)
 }

@@ -1,8 +1,6 @@
 import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
-import {holders} from '../../platform/identity/index.ts'
-import type {Day} from '../../platform/thai/day.ts'
 import {matterSubject, openStates} from '../matter/matter.ts'
 
 /** Open matters, and those whose offer can still be taken back. Unasked: the latest that were looked at on the spot. */
@@ -48,11 +46,4 @@ export const offersHandedOver = (db: Reader) =>
     .where('agendaOffer.subject', '=', matterSubject)
     .where('agendaOffer.state', '=', 'waiting')
     .where('matter.state', '=', 'handed-over')
-    .execute()
-
-export const committeeAccounts = (db: Reader, day: Day) =>
-  db
-    .selectFrom('account')
-    .select('id')
-    .where('id', 'in', holders(db, ['committee-member', 'committee-secretary'], day))
     .execute()

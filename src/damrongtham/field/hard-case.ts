@@ -3,7 +3,7 @@
 import {mattersOf, takeBack} from '../../committee/index.ts'
 import {canSome, type DefineAbilities} from '../../platform/access/ability.ts'
 import {hasRole} from '../../platform/access/actor.ts'
-import {bumpAccess} from '../../platform/identity/index.ts'
+import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
 import type {OfferKind, TiesOf} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {bareName} from '../../platform/thai/same-name.ts'
@@ -13,7 +13,7 @@ import {placeOf} from '../matter/matter.page.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {type Identity, identityOf} from '../matter/petitioner.ts'
-import {committeeAccounts, itemsHandedOver, mattersToOffer, offersHandedOver} from './hard-case.store.ts'
+import {itemsHandedOver, mattersToOffer, offersHandedOver} from './hard-case.store.ts'
 
 const plain = (text: string) => searchText(text).replace(/[-.()]/g, '')
 
@@ -79,8 +79,7 @@ export const takeBackHandedOver: Listener = {
     if (events.every(({type}) => type === 'damrongtham.matter.received')) return
     const all = await itemsHandedOver(work.db)
     const heard = new Set(events.map(({subjectId}) => subjectId))
-    if (all.some(({id, matterId}) => heard.has(id) || heard.has(matterId)))
-      for (const {id} of await committeeAccounts(work.db, work.today)) await bumpAccess(work.db, id)
+    if (all.some(({id, matterId}) => heard.has(id) || heard.has(matterId))) await renewAbilities(work)
     const items = all.filter(({state}) => state === 'waiting')
     const ids = [...items, ...(await offersHandedOver(work.db))].map(({matterId}) => matterId)
     // a matter may have been offered more than once; each look finds what the last one left
