@@ -8,9 +8,8 @@ import {readForm} from '../../platform/http/read-form.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
-import {disputeTexts, hideInDispute} from '../consumer/hidden.ts'
 import {joinedTo} from '../joining/joining.store.ts'
-import {hideInLinks, linkTexts} from '../link/hidden.ts'
+import {hideInLinks} from '../link/hidden.ts'
 import {searchTextOf} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -65,7 +64,6 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
     matter.spot ?? '',
     ...own.flatMap(({texts}) => texts.map(([, text]) => text)),
   ])
-  texts.push(...(await linkTexts(work.db, id)), ...(await disputeTexts(work.db, id)))
   const input = z.object({
     phrases: optionalText(longestPhrases),
     fileIds: choices((await filesIn(work.db, id)).map((file) => file.id)),
@@ -78,9 +76,9 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
   const given = readForm(alsoBetween(input, between), body)
   const hide = hiderOf(linesOf(given.phrases))
   const reason = hide(given.reason)
-  for (const {matter, own} of all) await hideIn(work, matter, own, hide, reason)
+  // first, while it can still be seen that a letter which awaits its signature changes
   await hideInLinks(work, id, hide)
-  await hideInDispute(work, id, hide)
+  for (const {matter, own} of all) await hideIn(work, matter, own, hide, reason)
   for (const fileId of new Set(given.fileIds)) await removeFile(work, fileId, reason)
 }
 
@@ -91,7 +89,7 @@ async function hideIn(work: Work, matter: MatterTable, own: Written[], hide: (te
   const {title, what, spot} = matter
   const changes = {title: hidden('title', title), what: hide(what), spot: spot && hidden('spot', spot)}
   const touched = own.filter(({texts}) => texts.some(([, text]) => hide(text) !== text))
-  for (const row of touched)
+  for (const row of touched.filter(({table}) => table !== 'link' && table !== 'linkEntry'))
     await rewrite(
       work.db,
       row,

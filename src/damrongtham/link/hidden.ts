@@ -1,18 +1,10 @@
 // A third person's data is hidden in the letters of a matter and in their answers too.
 
-import type {Reader} from '../../platform/db/database.ts'
 import {withdrawPaper} from '../../platform/decision/index.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {entries, entriesOf, links, linksOf} from './link.store.ts'
 import {linkSubject} from './link.ts'
-
-export async function linkTexts(db: Reader, matterId: string): Promise<string[]> {
-  const texts: (string | null)[] = []
-  for (const {id, title, what, spot} of await linksOf(db, matterId))
-    texts.push(title, what, spot, ...(await entriesOf(db, [id])).map(({words}) => words))
-  return texts.filter((text) => text !== null)
-}
 
 /** Of a locked matter. A letter that awaits its signature is no longer what was submitted, and comes back. */
 export async function hideInLinks(work: Work, matterId: string, hide: (text: string) => string): Promise<void> {
