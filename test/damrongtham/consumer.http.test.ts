@@ -163,6 +163,19 @@ test('a third person is hidden in the sheet and the meetings too', async (t) => 
   t.notRegex((await head.get(address)).text, /สมหมาย/)
 })
 
+test('a dispute under way is neither joined away nor given up past the sub-committee', async (t) => {
+  const {on, head, address, id, matter, page} = await dispute(t)
+  const {take} = await on('2027-01-15')
+  await take('sheet', sheet)
+  await take('invitation', invitation('14/1/2570'))
+  t.false((await page(head)).next.some(({name}: {name: string}) => name === 'closing'))
+  t.is((await head.post(`${(await matter()).address}/joining`, {ids: id})).status, 422)
+  const ending = {outcome: 'not-solved', words: 'ร้านไม่ยอม', elsewhere: 'ศาล', version: '2'}
+  t.is((await head.post(`${address}/closing`, ending)).status, 422)
+  await take('record', record('14/1/2570', 'failed'))
+  t.is((await head.post(`${address}/closing`, ending)).status, 303)
+})
+
 test('the example takes disputes to every end', async (t) => {
   const {parts, matter, bySystem} = await centreOffice(t)
   const all = []

@@ -130,6 +130,15 @@ test('a matter that is handed over leaves the secretary, or the agenda', async (
   t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
 })
 
+test('what waits for a committee hides a third person too, and leaves when the matter is withdrawn', async (t) => {
+  const {parts, head, secretary, place, address} = await offered(t)
+  const item = await place()
+  await send(t, head, `${address}/hiding`, {phrases: 'เกี่ยงกัน', reason: 'เจ้าตัวขอ'})
+  t.regex((await secretary.getJson(item)).text, /สองหน่วยงาน\[ปกปิด\]ซ่อม/)
+  await send(t, head, `${address}/closing`, {outcome: 'withdrawn', version: '2'})
+  t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+})
+
 test('the visits of a matter go to HR with it', async (t) => {
   const {parts, officer, as, matter} = await centreOffice(t)
   const hr = await as('hr-head')

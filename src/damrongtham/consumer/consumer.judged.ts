@@ -1,8 +1,8 @@
 import type {Subject} from '../../platform/rules/subject.ts'
 import type {JudgedSubject} from '../../platform/slice.ts'
-import {matterAddress, matterNumber, matterSubject, type Outcome} from '../matter/matter.ts'
+import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
 import {disputeIds, disputesJudged, meetingsOf} from './consumer.store.ts'
-import {disputeSubject, notices, noticesMissing} from './consumer.ts'
+import {disputeSubject, drops, notices, noticesMissing} from './consumer.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
@@ -24,9 +24,6 @@ const subject: Subject = {
     droppedOn: day('วันที่ยุติเพราะแก้ไขแล้ว ถอนเรื่อง หรือฟ้องคดีเอง', 'day it was closed as solved, withdrawn or in court'),
   },
 }
-
-/** After these ends nothing is left to mediate or to refer. */
-const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-court']
 
 export const judgedDispute: JudgedSubject = {
   subject,

@@ -1,13 +1,16 @@
 // A consumer's dispute with a firm: the sheet, mediation, and an agreement or the provincial sub-committee.
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import type {Due, Law} from '../counter/law.ts'
-import {matterAddress} from '../matter/matter.ts'
+import {matterAddress, type Outcome} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const disputeSubject = 'ConsumerDispute'
 export const disputeAddress = (id: string): string => `${matterAddress(id)}/consumer`
 export const paperAddress = (id: string, paper: string): string => `${disputeAddress(id)}/papers/${paper}`
+
+/** After these ends nothing is left to mediate, to refer or to decide. */
+export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-court']
 
 export const notices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
 

@@ -1,12 +1,15 @@
 import {type Handed, takeFromCentre} from '../../integrity/index.ts'
+import type {Reader} from '../../platform/db/database.ts'
 import {removeFile, uploadsFrom} from '../../platform/files/index.ts'
 import {conflict} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Work} from '../../platform/work.ts'
+import {disputeOf} from '../consumer/consumer.store.ts'
 import {visits, visitsOf} from '../field/visit.store.ts'
 import {visitInWords} from '../field/visit.ts'
 import {filesIn} from '../hiding/hiding.actions.ts'
+import {entriesOf, linksOf} from '../link/link.store.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -82,11 +85,25 @@ async function contentOf({db}: Work, {keys}: Parts, row: MatterTable) {
         const values = {kind: thai(`matter.kind.${kind}`), day: formatDay(onDay, 'th', 'short')}
         return `${thai('handover.noted', values)}\n${words}`
       })
-      .concat((await visitsOf(db, row.id)).map(visitInWords)),
+      .concat((await visitsOf(db, row.id)).map(visitInWords), await gatheredIn(db, row.id)),
     identity: identity && {...identity, nationalId: null},
     wantsSecrecy: row.petitionerKind === 'secret',
     receiptHash: petitioner.receiptHash,
     files: uploadsFrom({db, keys}, files),
   }
   return {row, petitioner, written, files, handed}
+}
+
+/** What agencies and a consumer's sheet say. Their rows go out of everybody's sight with the matter. */
+async function gatheredIn(db: Reader, id: string): Promise<string[]> {
+  const said: string[] = []
+  for (const link of await linksOf(db, id))
+    for (const {kind, onDay, words} of (await entriesOf(db, [link.id])).reverse())
+      if (['progress', 'answer', 'not-ours'].includes(kind))
+        said.push(`${link.agencyName} · ${thai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${words}`)
+  const dispute = await disputeOf(db, id)
+  const sheet = (['firmName', 'goods', 'damage', 'wish', 'evidence'] as const).flatMap((name) =>
+    dispute?.[name] ? `${thai(`consumer.field.${name}`)}: ${dispute[name]}` : [],
+  )
+  return [...said, ...(dispute ? [sheet.join('\n')] : [])]
 }

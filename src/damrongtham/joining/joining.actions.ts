@@ -9,6 +9,7 @@ import {readForm} from '../../platform/http/read-form.ts'
 import {conflict, invalid, invalidField, type Problem} from '../../platform/refusal.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
 import type {Work} from '../../platform/work.ts'
+import {disputeIds} from '../consumer/consumer.store.ts'
 import {numbered} from '../list/list.store.ts'
 import {readNumber} from '../list/list.ts'
 import {matters, notesOf} from '../matter/matter.store.ts'
@@ -44,12 +45,22 @@ async function chosenIn({db, ability}: Work, main: MatterTable, body: Body): Pro
     number && byNumber.some((row) => matterNumber(row) === matterNumber(number))
   const said = (key: string, wrong: string[]): Problem[] =>
     wrong.length > 0 ? [problemAt('numbers', `desk.problem.${key}`, {number: wrong.join(', ').slice(0, 300)})] : []
+  // a dispute has clocks of its own, which would stop unseen
+  const disputes = new Set(
+    (
+      await disputeIds(
+        db,
+        fresh.map(({id}) => id),
+      ).execute()
+    ).map(({id}) => id),
+  )
   const problems = [
     ...said(
       'noSuchNumber',
       typed.filter((text) => !isFound(readNumber(text))),
     ),
     ...said('notJoinable', fresh.filter((row) => !mayBeJoined(row)).map(matterNumber)),
+    ...said('hasDispute', fresh.filter((row) => mayBeJoined(row) && disputes.has(row.id)).map(matterNumber)),
   ]
   if (problems.length > 0) throw invalid(problems)
   if (fresh.length === 0) throw invalidField('numbers', 'desk.problem.noneChosen')

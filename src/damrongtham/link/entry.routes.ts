@@ -14,7 +14,7 @@ import {linkClock} from './clock.ts'
 import {enterAct} from './entry.actions.ts'
 import {actNames, acts, entryInput, isOnPaper, mayEnter, mostEntered} from './entry.ts'
 import {agenciesOf, bodyFields} from './letter.ts'
-import {originOf} from './link.store.ts'
+import {entriesOf, originOf} from './link.store.ts'
 import {linkAddress} from './link.ts'
 import {linkCrumbs, openLink, versionOf} from './opened.ts'
 import type {ActName, LinkTable} from './tables.ts'
@@ -61,10 +61,13 @@ async function showForm(ctx: Ctx, parts: Parts, name: ActName, given: Given): Pr
   const onPaper = isOnPaper(ctx.state.caller.ability, acts[name], link)
   const label = t(`link.act.${name}.${onPaper ? 'paper' : 'label'}`)
   const lead = onPaper ? t('link.form.paperLead', {agency: link.agencyName}) : t(`link.act.${name}.lead`)
+  const isCheck = name === 'accepted' || name === 'more'
+  const answer = isCheck ? (await entriesOf(parts.db, [link.id])).find(({kind}) => kind === 'answer') : undefined
+  const checked = answer ? ` · ${t('link.form.answered', {agency: link.agencyName, words: answer.words ?? ''})}` : ''
   const place = {
     title: label,
     above: linkCrumbs(link, t),
-    lead: `${link.title} · ${lead}`,
+    lead: `${link.title} · ${lead}${checked}`,
     verb: label,
     action: ctx.path,
     back,

@@ -1,7 +1,10 @@
 import type {z} from 'zod'
+import {mattersOf, takeBack} from '../../committee/index.ts'
 import {conflict, invalid, type Problem} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Work} from '../../platform/work.ts'
+import {disputeSubject, drops} from '../consumer/consumer.ts'
+import {disputeAwaits} from '../consumer/under-way.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject, type Outcome} from '../matter/matter.ts'
@@ -31,10 +34,24 @@ export async function closeMatter(work: Work, parts: Parts, id: string, given: z
   const ends = endsOf(matter)
   if (!ends.includes(given.outcome))
     throw conflict(`closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : 'sent'}`)
-  const problems = endingProblems(given, (await resultOf(work.db, id)) !== undefined)
+  const isMediated = ['invitation', 'record', 'agreement'].includes((await disputeAwaits(work.db, id)) ?? '')
+  const problems = [
+    // the sub-committee is owed what mediation did not settle
+    ...problemIf('outcome', 'closing.problem.mediated', isMediated && given.outcome === 'not-solved'),
+    ...endingProblems(given, (await resultOf(work.db, id)) !== undefined),
+  ]
   if (problems.length > 0) throw invalid(problems)
   // the page shows these words from now on, so whoever looks there has been told
   await end(work, parts, matter, given, (await waysTo(parts, work.db, matter)).includes('page') ? 'page' : null)
+}
+
+/** It may have been offered more than once; each look finds what the last one left. */
+async function takeFromCommittees(work: Work, subject: string, id: string): Promise<void> {
+  const look = () => mattersOf(work.db, subject, [id])
+  for (const at of (await look()).keys()) {
+    const offered = (await look())[at]
+    if (offered) await takeBack(work, offered)
+  }
 }
 
 /** Closes a locked matter. `way`: he is told now. */
@@ -42,6 +59,8 @@ export async function end(work: Work, parts: Parts, matter: MatterTable, ending:
   const {outcome, elsewhere} = ending
   const words = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   await matters.change(work, matter, {state: 'closed', outcome, closedOn: work.today}, 'closed')
+  if (drops.includes(outcome))
+    for (const subject of [matterSubject, disputeSubject]) await takeFromCommittees(work, subject, matter.id)
   if (words === '') return
   const result = await resultOf(work.db, matter.id)
   if (result && (await wasTold(work.db, matter.id, words))) return

@@ -3,8 +3,10 @@ import type {Reader} from '../../platform/db/database.ts'
 import {officeNames} from '../../platform/decision/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays} from '../../platform/thai/day.ts'
+import {disputeAwaits} from '../consumer/under-way.ts'
 import {below} from '../desk/matter-form.ts'
 import {entriesOf, linksOf} from '../link/link.store.ts'
+import {isLive} from '../link/link.ts'
 import {isOpen} from '../matter/matter.ts'
 import type {Section, Way} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -65,19 +67,26 @@ export const tellingSection: Section = async ({parts, matter, may, t}) => {
     })),
   }
   const result = told.find(({stands}) => stands === 1)
-  const open = may.keep ? waysOn(matter, may.settle, result) : []
+  const isBusy =
+    matter.state === 'ours' && ((await linksOf(db, id)).some(isLive) || (await disputeAwaits(db, id)) !== null)
+  const open = may.keep ? waysOn(matter, may.settle, result, isBusy) : []
   return {
     ...((isOwed || told.length > 0) && {aside: {view: 'damrongtham/telling/_panel', model}}),
     ways: open.map(([name, next]): Way => ({name, label: t(`${name}.title`), href: below(id, name), next})),
   }
 }
 
-/** The forms that are open, each with whether the matter waits for it. */
-function waysOn(matter: MatterTable, settles: boolean, result: TellingTable | undefined): [string, boolean][] {
+/** The forms that are open, each with whether the matter waits for it. `isBusy`: with a letter or a dispute. */
+function waysOn(
+  matter: MatterTable,
+  settles: boolean,
+  result: TellingTable | undefined,
+  isBusy: boolean,
+): [string, boolean][] {
   const {state, replyWay, toldOn, outcome} = matter
   const isAtEnd = state === 'checked' || (state === 'closed' && outcome !== 'withdrawn')
   const owesWord = replyWay !== 'none' && (isAtEnd ? !result : isOpen(matter) && state !== 'new' && toldOn === null)
-  const isDone = state === 'ours' || (state === 'checked' && !owesWord)
+  const isDone = (state === 'ours' && !isBusy) || (state === 'checked' && !owesWord)
   const isUnasked = result !== undefined && (result.helped === null || result.helped === 'unreached')
   const all: [string, boolean, boolean][] = [
     ['telling', tellable(matter, result !== undefined).length > 0, owesWord],
