@@ -42,7 +42,6 @@ export const damrongtham: Slice = {
     docketListener(parts),
     resultListener,
     takeBackHandedOver,
-    ...counter.listeners,
     ...link.linkListeners,
     {hears: [matterSubject], listen: later(async () => (await import('./report/standing.store.ts')).keepStandings)},
   ],

@@ -130,6 +130,17 @@ test('a matter that is handed over leaves the secretary, or the agenda', async (
   t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
 })
 
+test('the item of a consumer’s dispute is closed to its committee too once HR has the matter', async (t) => {
+  const {parts, secretary, place, put} = await offered(t)
+  const item = await place()
+  await parts.db.updateTable('agendaOffer').set({subject: 'ConsumerDispute'}).execute()
+  await parts.db.updateTable('agendaItem').set({sourceSubject: 'ConsumerDispute'}).execute()
+  t.deepEqual(await traces(secretary, [item]), [item])
+  await put({state: 'handed-over'})
+  t.deepEqual(await traces(secretary, [item]), [])
+  t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+})
+
 test('what waits for a committee hides a third person too, and leaves when the matter is withdrawn', async (t) => {
   const {parts, head, secretary, place, address} = await offered(t)
   const item = await place()

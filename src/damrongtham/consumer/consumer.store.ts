@@ -87,9 +87,6 @@ export const disputeIds = (db: Reader, ids: readonly string[]) =>
     .select('id')
     .where('id', 'in', ['', ...ids])
 
-export const handedOverAmong = (db: Reader, ids: readonly string[]) =>
-  withMatter(db).select('matter.id').where('matter.id', 'in', ids).where('matter.state', '=', 'handed-over').execute()
-
 /** Those that were referred and wait for the sub-committee. */
 export function disputesReferred(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
   const all = withNumber(db)

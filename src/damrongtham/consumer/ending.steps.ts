@@ -7,12 +7,12 @@ import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
 import {dayWithin, letterField, optionsOf, type Step, typedDay} from '../counter/step.ts'
+import {takeFromCommittees} from '../field/taking-back.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
-import {withdrawOffers} from './consumer.offer.ts'
 import {disputePapers} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
-import {awaited, type Case} from './consumer.ts'
+import {awaited, type Case, disputeSubject} from './consumer.ts'
 import {lastDay, mayMeet} from './mediation.steps.ts'
 import {field, inHand, long, sheetOf} from './sheet.steps.ts'
 
@@ -104,7 +104,7 @@ export const outcome: Step<Case> = {
     const decidedOn = dayWithin(dispute.referredOn, work.today)
     const given = readForm(z.object({decidedOn, decision: requiredText(long.max)}), body)
     await disputes.change(work, dispute, given, 'decided')
-    await withdrawOffers(work, [dispute.id])
+    await takeFromCommittees(work, dispute.id, [disputeSubject])
     await finish(work, parts, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', given.decidedOn)
   },
 }

@@ -2,7 +2,7 @@
 import {later} from '../../platform/later.ts'
 import type {Slice} from '../../platform/slice.ts'
 import {judgedDispute} from '../consumer/consumer.judged.ts'
-import {offeredDisputes, withdrawHandedOver} from '../consumer/consumer.offer.ts'
+import {offeredDisputes} from '../consumer/consumer.offer.ts'
 import {disputeRecords} from '../consumer/consumer.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {judgedRequest} from '../permission/permission.judged.ts'
@@ -12,7 +12,6 @@ export const counter = {
   records: {...disputeRecords, ...manuals.record, ...requests.record},
   judged: [judgedDispute, judgedRequest],
   offers: {[disputeSubject]: offeredDisputes},
-  listeners: [withdrawHandedOver],
   tasks: later(async () => (await import('./my-work.ts')).counterTasks),
   sends: async () => [
     ...Object.values((await import('../consumer/consumer.papers.ts')).disputePapers),

@@ -2,6 +2,7 @@ import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {matterSubject, openStates} from '../matter/matter.ts'
+import {offeredAs} from './taking-back.ts'
 
 /** Open matters, and those whose offer can still be taken back. Unasked: the latest that were looked at on the spot. */
 export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
@@ -34,7 +35,7 @@ export const itemsHandedOver = (db: Reader) =>
     .selectFrom('agendaItem')
     .innerJoin('matter', 'matter.id', 'agendaItem.sourceId')
     .select(['agendaItem.id', 'agendaItem.state', 'matter.id as matterId'])
-    .where('agendaItem.sourceSubject', '=', matterSubject)
+    .where('agendaItem.sourceSubject', 'in', offeredAs)
     .where('matter.state', '=', 'handed-over')
     .execute()
 
@@ -43,7 +44,7 @@ export const offersHandedOver = (db: Reader) =>
     .selectFrom('agendaOffer')
     .innerJoin('matter', 'matter.id', 'agendaOffer.subjectId')
     .select('matter.id as matterId')
-    .where('agendaOffer.subject', '=', matterSubject)
+    .where('agendaOffer.subject', 'in', offeredAs)
     .where('agendaOffer.state', '=', 'waiting')
     .where('matter.state', '=', 'handed-over')
     .execute()

@@ -1,6 +1,5 @@
 // A hard matter before a committee. The petitioner's own words may tell who he is, so the committee is given the kind
 // of matter and its subdistrict, and the facts as an officer sums them up.
-import {mattersOf, takeBack} from '../../committee/index.ts'
 import {canSome, type DefineAbilities} from '../../platform/access/ability.ts'
 import {hasRole} from '../../platform/access/actor.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
@@ -14,6 +13,7 @@ import {petitionerOf} from '../matter/matter.store.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {type Identity, identityOf} from '../matter/petitioner.ts'
 import {itemsHandedOver, mattersToOffer, offersHandedOver} from './hard-case.store.ts'
+import {takeFromCommittees} from './taking-back.ts'
 
 const plain = (text: string) => searchText(text).replace(/[-.()]/g, '')
 
@@ -82,10 +82,7 @@ export const takeBackHandedOver: Listener = {
     if (all.some(({id, matterId}) => heard.has(id) || heard.has(matterId))) await renewAbilities(work)
     const items = all.filter(({state}) => state === 'waiting')
     const ids = [...items, ...(await offersHandedOver(work.db))].map(({matterId}) => matterId)
-    // a matter may have been offered more than once; each look finds what the last one left
-    for (const {offer} of await mattersOf(work.db, matterSubject, ids))
-      for (const matter of await mattersOf(work.db, matterSubject, [offer.subjectId]))
-        if (matter.offer.id === offer.id) await takeBack(work, matter)
+    for (const id of new Set(ids)) await takeFromCommittees(work, id)
     await work.flush()
   },
 }

@@ -1,10 +1,10 @@
 import type {z} from 'zod'
-import {mattersOf, takeBack} from '../../committee/index.ts'
 import {conflict, invalid, type Problem} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Work} from '../../platform/work.ts'
-import {disputeSubject, drops} from '../consumer/consumer.ts'
+import {drops} from '../consumer/consumer.ts'
 import {disputeAwaits} from '../consumer/under-way.ts'
+import {takeFromCommittees} from '../field/taking-back.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject, type Outcome} from '../matter/matter.ts'
@@ -45,22 +45,12 @@ export async function closeMatter(work: Work, parts: Parts, id: string, given: z
   await end(work, parts, matter, given, (await waysTo(parts, work.db, matter)).includes('page') ? 'page' : null)
 }
 
-/** It may have been offered more than once; each look finds what the last one left. */
-async function takeFromCommittees(work: Work, subject: string, id: string): Promise<void> {
-  const look = () => mattersOf(work.db, subject, [id])
-  for (const at of (await look()).keys()) {
-    const offered = (await look())[at]
-    if (offered) await takeBack(work, offered)
-  }
-}
-
 /** Closes a locked matter. `way`: he is told now. */
 export async function end(work: Work, parts: Parts, matter: MatterTable, ending: Ending, way: Way | null) {
   const {outcome, elsewhere} = ending
   const words = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   await matters.change(work, matter, {state: 'closed', outcome, closedOn: work.today}, 'closed')
-  if (drops.includes(outcome))
-    for (const subject of [matterSubject, disputeSubject]) await takeFromCommittees(work, subject, matter.id)
+  if (drops.includes(outcome)) await takeFromCommittees(work, matter.id)
   if (words === '') return
   const result = await resultOf(work.db, matter.id)
   if (result && (await wasTold(work.db, matter.id, words))) return
