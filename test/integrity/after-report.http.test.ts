@@ -69,3 +69,71 @@ test('no letter that leaves the office prints the title, which the complainant m
   t.regex(await other.paper('reported-up'), /ทุจริตหรือเรียกรับผลประโยชน์/)
   t.notRegex(await other.paper('reported-up'), /สมศรี/)
 })
+
+test('whoever sends a step that another recorded since he opened its form is told, and can send it again', async (t) => {
+  const {take, send, meeting, address, officer} = await appointed(t)
+  await take('meeting', await meeting('first'))
+  const takenIn = (page: string) => /name="taken" value="(\d+)"/.exec(page)?.[1] ?? ''
+  const form = `${address}/steps/new/meeting`
+  const typed = {
+    ...(await meeting('questioning')),
+    onDay: '15/1/2570',
+    taken: takenIn((await officer.get(form)).text),
+  }
+  t.is((await send('meeting', typed)).status, 200)
+  const second = await officer.post(form, typed)
+  t.is(second.status, 409)
+  t.true(second.text.includes(typed.place))
+  t.is((await send('meeting', {...typed, taken: takenIn(second.text)})).status, 200)
+})
+
+test('while one decision about him waits for its signature, the other is not what is next', async (t) => {
+  const {take, send, inquire, next} = await appointed(t)
+  await inquire()
+  await take('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: ''})
+  t.deepEqual(await next(), ['penalty-ordered', 'discharged'])
+  await send('discharged', {way: 'warning', words: 'ผิดเล็กน้อย'})
+  t.deepEqual(await next(), [])
+})
+
+test('no order that he is handed names a witness', async (t) => {
+  const {take, send, put, inquire} = await appointed(t)
+  await inquire()
+  await put('statement', {of: 'witness', witness: {name: 'นางมาลี เห็นจริง', post: null, address: null}})
+  const words = 'นางมาลี เห็นจริง ยืนยันว่ารับเงิน'
+  t.deepEqual(refusedAt(await send('suspended', {how: 'suspended', cause: 'serious', ground: 'disturbs', words})), [
+    'words',
+  ])
+  await take('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: ''})
+  t.deepEqual(refusedAt(await send('discharged', {way: 'warning', words})), ['words'])
+  const penalty = {penalty: 'ภาคทัณฑ์', leniency: 'slight', section: '82 (2)', words}
+  t.deepEqual(refusedAt(await send('penalty-ordered', penalty)), ['words'])
+})
+
+test('the officer can word the matter of a letter, and whoever signs it sees where it goes', async (t) => {
+  const {caseOf, chief} = await inquiryOffice(t)
+  const {send, page} = await caseOf(null)
+  await send('sent-on', {route: 'anti-corruption', to: 'เลขาธิการ ป.ป.ท.', matter: 'ยักยอกเงินกองทุน'})
+  t.regex((await chief.get((await page()).waiting[0].decision)).text, /เลขาธิการ ป\.ป\.ท\..*ยักยอกเงินกองทุน/)
+})
+
+test('the page of a long case names the accused at its top and folds its earlier steps away', async (t) => {
+  const {inquire, officer, address, accused} = await appointed(t)
+  await inquire()
+  const [top = '', folded = ''] = (await officer.get(address)).text.split('id="earlier-steps"')
+  t.true(top.split('id="next"')[0]?.includes(accused.name))
+  t.deepEqual(
+    [top, folded].map((part) => part.match(/<li id="step-/g)?.length),
+    [6, 6],
+  )
+})
+
+test('a paper that came back says why at the top, and what is next begins from what was typed', async (t) => {
+  const {caseOf, officer} = await inquiryOffice(t)
+  const {send, sign, page, address} = await caseOf('serious')
+  await send('manifest', {ground: 'confession', proof: 'หนังสือรับสารภาพ', words: 'รับสารภาพแล้ว'})
+  await sign(undefined, {outcome: 'return', returnTo: '0', words: 'ขอดูต้นฉบับ'})
+  t.regex((await officer.get(address)).text.split('id="next"')[0] ?? '', /ขอดูต้นฉบับ/)
+  const {href} = (await page()).otherWays.find(({kind}: {kind: string}) => kind === 'manifest')
+  t.regex((await officer.get(href)).text, /รับสารภาพแล้ว/)
+})

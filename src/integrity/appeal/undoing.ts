@@ -16,6 +16,7 @@ export const penaltyCancelled = stepKind({
   ...own,
   kind: 'penalty-cancelled',
   signed: true,
+  handed: true,
   when: (now) => next(owedToRuling(now) === 'penalty-cancelled'),
   asks: filing.returnAsks,
   details: async (at, given) => ({

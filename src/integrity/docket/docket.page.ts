@@ -34,12 +34,15 @@ type Beside = {
   ways: Way[]
   steps: object[]
   waiting: object[]
+  returned: object[]
   files: ShownFile[]
   sections: Sections
   panels: Panel[]
   people: {of: Map<string, readonly object[]>; add: object[]; correct: object | null}
   history: {events: TimelineEvent[]; all: string | null}
 }
+
+const stepsInView = 6
 
 const texts = ['against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
 
@@ -72,9 +75,12 @@ export function docketPage(opened: Opened, {ways, history, people, ...beside}: B
       const post = [who.post, who.agency].filter(Boolean).join(' ')
       return {id: who.id, name: who.name, post, state, badge: stateBadge(state, t), ways: people.of.get(who.id) ?? []}
     }),
+    accusedNames: opened.accused.map(({name}) => name).join(', '),
     accusing: people.add,
     correction: people.correct,
     ...beside,
+    latestSteps: beside.steps.slice(0, stepsInView),
+    earlierSteps: beside.steps.slice(stepsInView),
     history: history.events,
     allHistory: history.all,
   }

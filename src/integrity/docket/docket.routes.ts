@@ -6,7 +6,7 @@ import {recordSeen} from '../../platform/seen.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {sectionsOf} from '../sections.ts'
-import {shownSteps, waysIn} from '../step/step.page.ts'
+import {shownSteps, waysIn, withReturned} from '../step/step.page.ts'
 import {docketPage} from './docket.page.ts'
 import {dockets, stepRowsOf} from './docket.store.ts'
 import {docketAddress, docketSubject, stepSubject} from './docket.ts'
@@ -34,6 +34,14 @@ async function showDocket(ctx: Ctx, parts: Parts): Promise<void> {
     accusedWays({parts, caller, opened, lang, t}),
   ])
   const steps = shownSteps(opened, rows, stepFiles, t)
-  const beside = {ways: waysIn(opened, parts.clock.today(), t), ...steps, files, sections, panels, history, people}
+  const beside = {
+    ...withReturned(waysIn(opened, parts.clock.today(), t), steps.steps),
+    ...steps,
+    files,
+    sections,
+    panels,
+    history,
+    people,
+  }
   show(ctx, parts, 'integrity/docket/show', docketPage(opened, beside, lang, t))
 }

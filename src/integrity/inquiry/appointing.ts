@@ -141,6 +141,7 @@ export const membersChanged = stepKind({
   about: 'docket',
   by: 'keep',
   signed: true,
+  handed: true,
   when(now) {
     const committee = sittingOf(now)
     return committee ? next(!committee.fit) || 'possible' : false
@@ -158,8 +159,6 @@ export const membersChanged = stepKind({
         .sort()
         .join()
     if (sitting(at).fit && seats(order.members) === seats(members)) refuse('members', 'inquiry.problem.unchanged')
-    for (const {field, message} of unnamedProblems(at, {words: given.words}, true))
-      refuse(field, message.key, message.values)
     return order
   },
   async problems(at, {details}) {

@@ -13,7 +13,6 @@ import {type Objection, objectionsOf, within} from './members.ts'
 import {memberChoices, problem} from './naming.ts'
 import {dayAfter, numberOf, personsLastDay} from './numbers.ts'
 import {factFindersOf, hasBarred, sitting, sittingOf} from './stage.ts'
-import {unnamedProblems} from './unnamed.ts'
 import {part, provinceOf, underOrder} from './wording.ts'
 
 const dayed = (label: string, day: string) => ({
@@ -136,6 +135,7 @@ export const objectionDecided = stepKind({
   about: 'docket',
   by: 'keep',
   signed: true,
+  handed: true,
   when: (now) => next(openObjections(now).length > 0),
   letter: 'optional',
   words: 'required',
@@ -145,9 +145,8 @@ export const objectionDecided = stepKind({
     const late = open.some(({step}) => step.details.late) ? (['late'] as const) : []
     return {objection: which(at, open), outcome: ask.one(ask.worded('inquiry.outcome', ['upheld', 'refused', ...late]))}
   },
-  details(at, {objection: id, outcome, words}, refuse) {
+  details(at, {objection: id, outcome}, refuse) {
     if (outcome === 'late' && !objectionById(at, id).step.details.late) refuse('outcome', 'inquiry.problem.notLate')
-    for (const {field, message} of unnamedProblems(at, {words}, true)) refuse(field, message.key, message.values)
     return {objectionStepId: id, upheld: outcome === 'upheld'}
   },
   problems: async (at, {details}) =>

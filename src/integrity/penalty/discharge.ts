@@ -33,6 +33,7 @@ export const discharged = stepKind({
   about: 'accused',
   by: 'keep',
   signed: true,
+  handed: true,
   when(now) {
     const [first] = waysOf(now)
     // time runs out wherever the case stands

@@ -104,6 +104,7 @@ export const penaltyOrdered = stepKind({
   about: 'accused',
   by: 'keep',
   signed: true,
+  handed: true,
   when(now) {
     if (owedToRuling(now) === 'penalty-ordered') return 'next'
     const resolved = last(now, 'resolved')?.details

@@ -1,4 +1,5 @@
 // Every decision is reported to the ministry's อ.ก.พ. or to ก.พ., who may change it (s.103).
+
 import {act} from '../acts.ts'
 import {leftOn} from '../branch/basis.ts'
 import {penalties} from '../docket/details.ts'
@@ -6,7 +7,7 @@ import type {Step} from '../docket/dossier.ts'
 import {last, stateOf} from '../docket/standing.ts'
 import {superiorOf} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, matterOf, thai} from '../step/paper.ts'
+import {facts, matterAsk, matterOf, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'
 import {
   appealOf,
@@ -50,10 +51,11 @@ export const reportedUp = stepKind({
         superiors.filter(({value}) => to === null || value === to),
         {help, first: to ?? ''},
       ),
+      matter: matterAsk(at),
     }
   },
   details: (_at, {to}) => ({to}),
-  paper(at, {details: {to}, words}) {
+  paper(at, {details: {to}, words}, {matter}) {
     const [decision, ministry] = [decisionOf(at) as Step, at.who?.ministry?.replace(/^กระทรวง/, '') ?? '']
     return {
       form: 'letter',
@@ -62,7 +64,7 @@ export const reportedUp = stepKind({
       opening: `ด้วยจังหวัดได้ดำเนินการทางวินัยแก่ ${say.named(at)} เสร็จแล้ว จึงขอรายงานตามมาตรา 103 แห่ง${act} พร้อมส่งสำเนาคำสั่งและสำนวนมาด้วย ดังนี้`,
       blocks: [
         facts({
-          เรื่องที่กล่าวหา: matterOf(at),
+          เรื่องที่กล่าวหา: matter ?? matterOf(at),
           ผลการดำเนินการ: resultOf(at, decision),
           คำสั่งหรือหนังสือ: citedAs(decision),
           สั่งตาม: say.groundsWords(at).join(' และ'),

@@ -21,6 +21,7 @@ export const suspended = stepKind({
   ...own,
   kind: 'suspended',
   signed: true,
+  handed: true,
   when: (now) => possible(isRunning(now) && !suspensionOf(now) && leftOn(now) === null),
   words: 'required',
   asks: (at) => ({
@@ -79,6 +80,7 @@ export const broughtBack = stepKind({
   ...own,
   kind: 'brought-back',
   signed: true,
+  handed: true,
   when: (now) => suspensionOf(now) !== undefined && (mustReturn(now) ? 'next' : 'possible'),
   words: 'required',
   asks: filing.returnAsks,

@@ -9,7 +9,7 @@ import {stepSubject} from '../docket/docket.ts'
 import {last} from '../docket/standing.ts'
 import {powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, longDay, matterOf, thai, withPost} from '../step/paper.ts'
+import {facts, longDay, matterAsk, matterOf, thai, withPost} from '../step/paper.ts'
 import {type At, type Now, possible, stepKind} from '../step/step.ts'
 import {subcommitteeKind} from './resolution.ts'
 
@@ -57,7 +57,10 @@ export const sentToCommittee = stepKind({
   letter: 'optional',
   words: 'required',
   own: ['words'],
-  asks: (at) => ({to: ask.one(ask.worded('verdict.by', subcommittees), {first: subcommitteeOf(at) ?? ''})}),
+  asks: (at) => ({
+    to: ask.one(ask.worded('verdict.by', subcommittees), {first: subcommitteeOf(at) ?? ''}),
+    matter: matterAsk(at),
+  }),
   details: (_at, {to}) => ({to}),
   async problems(at, {details: {to}}) {
     const own = subcommitteeOf(at)
@@ -65,7 +68,7 @@ export const sentToCommittee = stepKind({
     if (own && own !== to) return refused('notHis', {by: own})
     return to === 'province' && !(await committeeAt(at)) ? refused('noCommittee') : []
   },
-  async paper(at, {details, words}) {
+  async paper(at, {details, words}, given) {
     const [{who}, name] = [at, await nameOf(at, details.to)]
     const report = basisOf(at) === 'inquiry' ? last(at, 'inquiry-reported') : undefined
     const opinion = opinionOf(at)
@@ -74,7 +77,7 @@ export const sentToCommittee = stepKind({
       title: `ขอให้ ${name} พิจารณาการดำเนินการทางวินัยอย่างร้ายแรง`,
       to: `ประธาน ${name}`,
       enclosed: 'สำนวนการดำเนินการทางวินัย จำนวน 1 ชุด',
-      opening: `ด้วย ${who && withPost(who)} ถูกกล่าวหาว่ากระทำผิดวินัยอย่างร้ายแรง ในเรื่อง ${matterOf(at)} และ${reasons[basisOf(at)]}`,
+      opening: `ด้วย ${who && withPost(who)} ถูกกล่าวหาว่ากระทำผิดวินัยอย่างร้ายแรง ในเรื่อง ${given.matter ?? matterOf(at)} และ${reasons[basisOf(at)]}`,
       blocks: [
         ...(report && opinion
           ? [

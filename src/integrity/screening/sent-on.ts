@@ -9,7 +9,7 @@ import type {AccusedTable} from '../docket/tables.ts'
 import {aboveGovernor, commanderOf, pastGovernor} from '../power/commander.ts'
 import {isOutside} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, longDay, matterOf, pen, thai, withPost} from '../step/paper.ts'
+import {facts, longDay, matterAsk, matterOf, pen, thai, withPost} from '../step/paper.ts'
 import {type At, type Now, next, possible, stepKind} from '../step/step.ts'
 import {isHisOwn} from './screened.ts'
 
@@ -84,8 +84,14 @@ export const sentOn = stepKind({
     return {
       ...(!route && {route: ask.one<Route>(ask.worded('triage.end', routes), {first: 'other-commander'})}),
       to: ask.text(240, {first: first.to, suggestions}),
+      matter: matterAsk({...at, who: first.accused[0] ?? null}),
       ...(whom && {whom: ask.some(people, {first: first.accused.map(({id}) => id)})}),
-    } as {route: ask.Ask<Route | undefined>; to: ask.Ask<string>; whom: ask.Ask<string[] | undefined>}
+    } as {
+      route: ask.Ask<Route | undefined>
+      to: ask.Ask<string>
+      matter: ask.Ask<string | null>
+      whom: ask.Ask<string[] | undefined>
+    }
   },
   details(at, {to, route, whom}, refuse) {
     const accusedIds = whom ?? sendable(at).map(({id}) => id)
@@ -102,7 +108,7 @@ export const sentOn = stepKind({
     const together = at.accused.filter((who) => sent.includes(who) || stateOf({...at, who}) === 'handed-over')
     return mayGo || !(await isHisOwn(at, together)) ? [] : problem('route', 'triage.problem.hisOwn')
   },
-  paper(at, {details, words}) {
+  paper(at, {details, words}, {matter}) {
     const {docket} = at
     const {to, route = 'other-commander'} = details
     const accused = route === 'service' ? [] : sentIn(at, details)
@@ -111,7 +117,7 @@ export const sentOn = stepKind({
       title: titles[route],
       to,
       enclosed: 'สำเนาเรื่องและเอกสารที่เกี่ยวข้อง ซึ่งปกปิดชื่อผู้ร้องแล้ว',
-      opening: `ด้วยจังหวัดได้รับเรื่องร้องเรียน เรื่อง ${route === 'service' ? 'ความเดือดร้อนหรือการให้บริการ' : matterOf({...at, who: accused[0] ?? null})} เมื่อวันที่ ${longDay(docket.receivedOn)} พิจารณาแล้วเห็นว่าเป็นเรื่องที่อยู่ในหน้าที่และอำนาจของท่าน จึงขอส่งเรื่องมาพร้อมหนังสือนี้`,
+      opening: `ด้วยจังหวัดได้รับเรื่องร้องเรียน เรื่อง ${matter ?? matterOf({...at, who: accused[0] ?? null})} เมื่อวันที่ ${longDay(docket.receivedOn)} พิจารณาแล้วเห็นว่าเป็นเรื่องที่อยู่ในหน้าที่และอำนาจของท่าน จึงขอส่งเรื่องมาพร้อมหนังสือนี้`,
       blocks: [
         ...lines(accused.map((who) => doneHere(at, who)).join('\n')),
         ...lines(words),

@@ -10,6 +10,7 @@ import {docketAddress} from '../docket/docket.ts'
 import type {Dossier, Said} from '../docket/dossier.ts'
 import {ever, type Whose} from '../docket/standing.ts'
 import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
+import {optionalText} from './ask.ts'
 import type {StepPaper} from './step.ts'
 
 /** Official papers are in Thai for every reader. */
@@ -117,3 +118,7 @@ export const matterOf = (whose: Whose & Pick<Dossier, 'docket'>): string =>
 
 /** A name that is written in by hand. */
 export const pen = `(${' '.repeat(46)})`
+
+/** For a letter, whose writer may find better words for the matter. */
+export const matterAsk = (whose: Parameters<typeof matterOf>[0]) =>
+  optionalText(2000, {label: 'docket.field.matter', help: 'docket.help.matter', first: matterOf(whose)})

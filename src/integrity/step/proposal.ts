@@ -36,7 +36,8 @@ export const proposedStep: PaperKind = {
     const step = await stepById(db, id)
     if (!step?.paper) return null
     const {unitId, reference} = await docketById(db, step.docketId)
-    const {title, office, opening, blocks, closing} = JSON.parse(step.paper) as KeptPaper
+    const {form, to, title, office, blocks, closing, ...paper} = JSON.parse(step.paper) as KeptPaper
+    const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
     return {unitId, unitName: office, title: marked, amount: null, document: {opening, blocks, closing}}
   },

@@ -1,4 +1,5 @@
 // The form of a step: its own questions between the fields that many steps share.
+
 import {z} from 'zod'
 import {acceptedFiles} from '../../platform/files/index.ts'
 import type {State, Upload} from '../../platform/http/context.ts'
@@ -8,6 +9,7 @@ import type {Translate} from '../../platform/messages/index.ts'
 import {invalid, type Problem} from '../../platform/refusal.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Said} from '../docket/dossier.ts'
+import {unnamedProblems} from '../inquiry/unnamed.ts'
 import * as ask from './ask.ts'
 import type {At, Draft, Refuse, Shared, StepKind} from './step.ts'
 
@@ -88,6 +90,7 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
   if (onDay > at.today) refuse('onDay', 'docket.problem.notYet')
   if (onDay < earliest && !kind.signed && !from) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
   if (kind.files === 'required' && uploads.length === 0 && !from) refuse('files', 'docket.problem.noFile')
+  if (kind.handed) problems.push(...unnamedProblems(at, {words}, true))
   if (!isReadable) throw invalid(problems)
   const draft = {kind: kind.kind, onDay, letter, words, details: await kind.details(at, given, refuse)} as Draft
   problems.push(...((await kind.problems?.(at, draft)) ?? []))

@@ -11,6 +11,7 @@ import type {Dossier, Step} from '../docket/dossier.ts'
 import {watchersOn} from '../docket/guard.store.ts'
 import {guard, isBarred} from '../docket/guard.ts'
 import {holdDocket, restand} from '../docket/held.ts'
+import {ever} from '../docket/standing.ts'
 import {kindOf} from '../kinds.ts'
 import {stepPaper} from './paper.ts'
 import type {At, Now, StepKind} from './step.ts'
@@ -22,6 +23,9 @@ export const whenOf = (kind: StepKind, now: Now) =>
   now.proposed.some((step) => step.kind === kind.kind && step.accusedId === (now.who?.id ?? null))
     ? false
     : kind.when(now)
+
+/** How often it was taken. A form tells what this was when it was opened, as a step that can recur stays possible. */
+export const timesTaken = (kind: StepKind, now: Now): number => ever(now, kind.kind).length
 
 /** Whom a step is about: where there is one accused, he need not be named. @throws Refusal not-found */
 export function whoOf({about}: StepKind, {accused}: Dossier, accusedId: string | null) {
@@ -50,6 +54,8 @@ export async function takeStep(work: Work, parts: Parts, taken: Taken): Promise<
   const dossier = await holdDocket(work, docketId, kind.by)
   const at = atWork(work, parts, dossier, whoOf(kind, dossier, accusedId)?.id)
   if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
+  const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
+  if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
   const {draft, given, said, typed} = await readStep(kind, at, body, uploads)
   const paper = await kind.paper?.(at, draft, given)
   const step = {...draft, said, paper, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}

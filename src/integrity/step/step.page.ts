@@ -26,13 +26,15 @@ export const waysIn = (opened: Opened, today: Day, t: Translate): Way[] =>
         const when = whenOf(kind, {...opened, who, today})
         if (!when) return []
         const accusedId = who?.id ?? null
+        // what the governor is asked about somebody is answered before he is asked something else
+        const waits = kind.signed && who !== null && opened.proposed.some((step) => step.accusedId === accusedId)
         const href = newStepAddress(opened.docket.id, kind.kind, accusedId)
         return {
           kind: kind.kind,
           accusedId,
           label: stepName(opened, kind.kind, accusedId, t),
           href,
-          next: when === 'next',
+          next: when === 'next' && !waits,
         }
       }),
     )
@@ -46,6 +48,7 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
   return {
     id,
     kind,
+    accusedId,
     state,
     what: stepName(opened, kind, accusedId, t),
     undone: state === 'returned' || state === 'withdrawn' ? t(`docket.stepState.${state}`) : null,
@@ -76,5 +79,15 @@ export function shownSteps(opened: Opened, rows: readonly StepTable[], files: Ma
   return {
     steps: shown.filter(({state}) => state !== 'proposed'),
     waiting: shown.filter(({state}) => state === 'proposed'),
+  }
+}
+
+/** A step whose paper came back, and that can still be taken, begins from what was typed. */
+export function withReturned(ways: readonly Way[], steps: ReturnType<typeof shownSteps>['steps']) {
+  const backOf = ({kind, accusedId}: Way) =>
+    steps.find((step) => step.again && step.kind === kind && step.accusedId === accusedId)
+  return {
+    ways: ways.map((way) => ({...way, href: backOf(way)?.again ?? way.href})),
+    returned: ways.flatMap((way) => backOf(way) ?? []),
   }
 }

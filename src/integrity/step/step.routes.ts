@@ -21,7 +21,7 @@ import type {Dossier} from '../docket/dossier.ts'
 import {openDocket} from '../docket/held.ts'
 import {kindOf} from '../kinds.ts'
 import {stepPaper} from './paper.ts'
-import {numberStep, takeStep, whenOf, whoOf, withdrawStep} from './step.actions.ts'
+import {numberStep, takeStep, timesTaken, whenOf, whoOf, withdrawStep} from './step.actions.ts'
 import {stepName} from './step.page.ts'
 import {formOf} from './step-form.ts'
 
@@ -95,6 +95,7 @@ async function showNewStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     verb: t(kind.signed ? 'docket.propose' : 'docket.record'),
     action: newStepAddress(id, kind.kind, at.who?.id),
     back: docketAddress(id),
+    hidden: [{name: 'taken', value: String(timesTaken(kind, at))}],
   }
   show(ctx, parts, 'form', formPage(place, fields, given, t, earlier ? JSON.parse(earlier) : first), given.status)
 }

@@ -51,6 +51,8 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   when(now: Now): 'next' | 'possible' | false
   /** It counts once the governor has signed. `past-governor`: where the docket concerns him, the next office signs. */
   signed?: true | 'past-governor'
+  /** The accused is handed its paper, so its `words` may name no witness. */
+  handed?: true
   letter?: Need
   words?: Need
   files?: Need
