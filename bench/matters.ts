@@ -1,4 +1,4 @@
-// Measures the centre's desk and search among 100,000 matters against their SQL run plainly. On the embedded database.
+// Measures the centre's desk, search and month's table among 100,000 matters against their SQL run plainly. On the embedded database.
 import type {Compilable} from 'kysely'
 import {awaiting, countsQuery, firstQuery, waiting} from '../src/damrongtham/desk/desk.store.ts'
 import {listed, listQuery, valuesOf} from '../src/damrongtham/list/list.store.ts'
@@ -7,10 +7,12 @@ import {listsOn} from '../src/damrongtham/lists.ts'
 import {searchTextOf} from '../src/damrongtham/matter/matter.actions.ts'
 import {openStates} from '../src/damrongtham/matter/matter.ts'
 import {indexesOf} from '../src/damrongtham/matter/petitioner.ts'
+import {countMatters, tableQuery} from '../src/damrongtham/report/report.store.ts'
+import {periodOf, reportAddress, tableOf} from '../src/damrongtham/report/report.ts'
 import {insertMany} from '../src/platform/db/kept-insert.ts'
 import {askPlainly} from '../src/platform/db/kept-query.ts'
 import {newId} from '../src/platform/ids.ts'
-import {addDays} from '../src/platform/thai/day.ts'
+import {addDays, endOfTime} from '../src/platform/thai/day.ts'
 import {fiscalYearOf} from '../src/platform/thai/fiscal-year.ts'
 import {centreOffice} from '../test/support/centre.ts'
 import {person} from '../test/support/people.ts'
@@ -51,8 +53,19 @@ const petitioners = rows.map(({id}, nth) => ({
   receiptHash: String(nth).padStart(64, '0'),
   ...indexesOf(keys, {name: `สมชาย ใจดี${nth % 30_000}`, phone: null}),
 }))
+const standings = rows.flatMap(({id: matterId, topic, nature, state, receivedOn}) => {
+  const stood = (fromDay: string, toDay: string, progress: string, closedOn: string | null = null) => ({
+    ...{id: newId(), matterId, topic, nature},
+    ...{fromDay, toDay, progress, closedOn},
+  })
+  const end = addDays(receivedOn, 20)
+  return state === 'closed'
+    ? [stood('1900-01-01', addDays(end, -1), 'working'), stood(end, endOfTime, 'closed', end)]
+    : [stood('1900-01-01', endOfTime, 'working')]
+})
 await db.transaction().execute(async (db) => {
   await insertMany(db, 'matter', rows as never)
+  await insertMany(db, 'matterStanding', standings as never)
   await insertMany(db, 'petitioner', petitioners as never)
 })
 
@@ -101,6 +114,11 @@ const searches: Asked[] = [
 ]
 for (const asked of searches)
   await compare(listAddress(asked), () => listed(db, ability, asked), [listQuery(db, ability, valuesOf(asked))])
+
+for (const period of [{}, {month: '2024-03'}, {year: '2569'}].map((asked) => periodOf(asked, today))) {
+  const table = async () => tableOf(await countMatters(db, ability, period), topics)
+  await compare(reportAddress(period), table, [tableQuery(db, ability, period)])
+}
 
 for (const typed of [{name: 'สมชาย ใจดี123'}, {what: 'ฟาร์มหมูส่งกลิ่น', place: 'ดอนตาล ป่าไร่'}]) {
   const [ms = 0] = await mediansOf(() => officer.postJson('/damrongtham/matters/alike', typed))

@@ -20,11 +20,11 @@ const counted = <Row extends {count: unknown}>(rows: Row[]) => rows.map((row) =>
 const count = sql<number>`count(*)`.as('count')
 
 /** Those that came in the period, and the earlier ones that were not ended before it. */
-export async function countMatters(db: Reader, ability: Ability, period: Period): Promise<Group[]> {
+export function tableQuery(db: Reader, ability: Ability, period: Period) {
   const {from, until} = period
   const progress = sql<Group['progress']>`case when matter.state = 'handed-over' then 'handed-over'
     when standing.closed_on > ${until} then 'working' else standing.progress end`
-  const rows = await standingAt(db, ability, 'know', period)
+  return standingAt(db, ability, 'know', period)
     .where((where) =>
       where.or([
         where('matter.receivedOn', '>=', from),
@@ -37,7 +37,10 @@ export async function countMatters(db: Reader, ability: Ability, period: Period)
     .select(['standing.topic', 'standing.nature', progress.as('stood'), count])
     .select(sql<number>`case when matter.received_on >= ${from} then 1 else 0 end`.as('isNew'))
     .groupBy(['standing.topic', 'standing.nature', 'stood', 'isNew'])
-    .execute()
+}
+
+export async function countMatters(db: Reader, ability: Ability, period: Period): Promise<Group[]> {
+  const rows = await tableQuery(db, ability, period).execute()
   return counted(rows).map(({stood, isNew, ...row}) => ({...row, progress: stood, isNew: Number(isNew)}))
 }
 
