@@ -1,15 +1,21 @@
 // The matters of the example province: those of the last fiscal year and of this one, each on its own day.
 import {unitNamed} from '../personnel/index.ts'
+import {console as consoleActor} from '../platform/access/actor.ts'
 import {clockOn} from '../platform/clock.ts'
 import {actorNamed} from '../platform/identity/index.ts'
+import {changeSetting} from '../platform/settings/setting.actions.ts'
 import type {Parts} from '../platform/slice.ts'
 import {addDays, type Day, daysBetween, weekdayOf} from '../platform/thai/day.ts'
 import {fiscalYearOf, fiscalYearStart} from '../platform/thai/fiscal-year.ts'
 import {type Caller, inWork} from '../platform/work.ts'
+import {type Example, takeAlong} from './demo-courses.ts'
 import {firstNames, lastNames, stories} from './demo-stories.ts'
 import {fieldDemo} from './field/demo.ts'
 import {type Lists, listsOn} from './lists.ts'
 import {beginMatter} from './matter/matter.actions.ts'
+import {matters} from './matter/matter.store.ts'
+import {putNumber} from './outside/outside.actions.ts'
+import {permissionDemo} from './permission/demo.ts'
 
 const count = 150
 
@@ -53,19 +59,35 @@ function matterAt(at: number, today: Day, {places, channels}: Lists) {
   return {story, entry, identity: petitionerKind === 'unnamed' ? null : identity}
 }
 
-async function callerNamed(parts: Parts, account: string): Promise<Caller> {
-  const actor = await actorNamed(parts, account)
+async function callerOf(parts: Parts, actor: Caller['actor']): Promise<Caller> {
   return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
 }
 
 export async function demo(parts: Parts): Promise<void> {
   const today = parts.clock.today()
   const unitId = (await unitNamed(parts.db, 'จ.มห'))?.id ?? ''
-  const [officer, lists] = [await callerNamed(parts, 'centre-officer'), await listsOn(parts.db, today)]
-  const planned = Array.from({length: count}, (_, at) => matterAt(at, today, lists))
+  const officer = await callerOf(parts, await actorNamed(parts, 'centre-officer'))
+  const head = await callerOf(parts, await actorNamed(parts, 'centre-head'))
+  const lists = await listsOn(parts.db, today)
+  // the last one writes twice
+  const planned = Array.from({length: count}, (_, at) => matterAt(Math.min(at, count - 2), today, lists))
+  const examples: Example[] = []
   for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
     await inWork({...parts, clock: clockOn(day)}, officer, async (work) => {
-      for (const {entry, identity} of some) await beginMatter(work, parts, {unitId, ...entry}, {identity})
+      for (const {story, entry, identity} of some) {
+        const {matter} = await beginMatter(work, parts, {unitId, ...entry}, {identity})
+        examples.push({matter, story, at: examples.length})
+      }
     })
-  await fieldDemo(parts, officer, unitId)
+  await takeAlong(parts, head, examples)
+  await inWork(parts, head, (work) => permissionDemo(work, parts))
+  await inWork(parts, officer, async (work) => {
+    const ended = await matters.all(work.db, work.ability).where('closedOn', '<', addDays(today, -14)).execute()
+    for (const {id, number, fiscalYear, version} of ended) {
+      const keyed = {reference: `MDH${fiscalYear}-${1000 + number * 3}`, keyedOn: today, keyedVersion: version}
+      await putNumber(work, {unitId, systemName: '1567'}, id, keyed)
+    }
+  })
+  const open = {from: null, to: null, version: 0, value: 'on', reason: 'เปิดรับเรื่องจากประชาชนทางเว็บไซต์'} as const
+  await inWork(parts, await callerOf(parts, consoleActor('demo')), (work) => changeSetting(work, 'centre.open', open))
 }

@@ -1,0 +1,72 @@
+// What becomes of the example's matters: the old ones have ended, the latest stand at every step of the way.
+import {unitNamed} from '../personnel/index.ts'
+import {clockOn} from '../platform/clock.ts'
+import type {Parts} from '../platform/slice.ts'
+import {addDays, type Day, daysBetween} from '../platform/thai/day.ts'
+import {type Caller, inWork} from '../platform/work.ts'
+import {consumerDemo} from './consumer/demo.ts'
+import type {Story} from './demo-stories.ts'
+import {joinMatters} from './joining/joining.actions.ts'
+import {type LinkStory, linkDemo} from './link/link.demo.ts'
+import {matters} from './matter/matter.store.ts'
+import type {MatterTable} from './matter/tables.ts'
+import {closeMatter} from './telling/closing.actions.ts'
+import {type DemoAct, tellingDemo} from './telling/demo.ts'
+
+export type Example = {matter: MatterTable; story: Story; at: number}
+
+/** Only some go to an agency, as a signed letter takes the longest to make. */
+function linkOf({matter, at}: Example, age: number): LinkStory['until'] | null {
+  if (age > 60) return at % 8 === 0 ? 'checked' : null
+  if (matter.district === 'ดอนตาล') return age > 30 ? 'sent' : age > 9 ? 'answered' : 'at-work'
+  if (at % 2 === 1) return null
+  if (age < 9) return (['proposed', 'sent', 'not-ours'] as const)[at % 3] ?? null
+  return age > 11 && at % 4 === 0 ? 'checked' : at % 3 === 0 ? 'answered' : 'sent'
+}
+
+export async function takeAlong(parts: Parts, head: Caller, examples: readonly Example[]): Promise<void> {
+  const today = parts.clock.today()
+  const ageOf = ({matter}: Example) => daysBetween(matter.receivedOn, today)
+  const take = ({matter}: Example, day: Day, ...steps: DemoAct[]) => tellingDemo(parts, head, matter.id, day, steps)
+  const seen = examples.filter((each) => ageOf(each) > 1)
+  const accusation = seen.findLast(({story}) => story.topic === 'การใช้อำนาจของเจ้าหน้าที่รัฐ')
+  const disputes = seen.filter(({story}) => story.nature === 'consumer').slice(-6)
+  const links = new Map<Example, LinkStory>()
+  const ours: Example[] = []
+  for (const each of seen) {
+    const {matter, story, at} = each
+    const isAdvice = story.agency === '' && story.nature !== 'consumer'
+    const first = each === accusation ? 'handed-over' : isAdvice ? (at % 9 === 0 ? 'referred' : 'advised') : 'ours'
+    await take(each, matter.receivedOn, first)
+    if (first !== 'ours' || disputes.includes(each)) continue
+    const until = story.agency === '' ? null : linkOf(each, ageOf(each))
+    const unit = until && (await unitNamed(parts.db, story.agency))
+    if (until) links.set(each, {matter, until, answer: story.end, ...(unit && {agency: unit.name})})
+    if (!until || until === 'checked') ours.push(each)
+  }
+  await linkDemo(parts, [...links.values()])
+  for (const each of ours) {
+    const {matter, story, at} = each
+    const days = links.has(each) ? 14 : 5 + (at % 10)
+    const day = addDays(matter.receivedOn, days)
+    if (ageOf(each) < (links.has(each) ? 25 : days)) continue
+    if (at % 7 === 3) await take(each, day, 'not-solved', 'result')
+    else if (at % 31 === 5) await take(each, day, 'progress', 'withdrawn')
+    else {
+      await inWork({...parts, clock: clockOn(day)}, head, async (work) => {
+        const {version} = await matters.locked(work, matter.id, null)
+        await closeMatter(work, parts, matter.id, {outcome: 'solved', words: story.end, elsewhere: null, version})
+      })
+      await take(each, day, 'result', ...(at % 3 === 0 ? ['helped' as const] : []))
+    }
+  }
+  await inWork(parts, head, async (work) => {
+    await consumerDemo(
+      work,
+      parts,
+      disputes.map(({matter}) => matter),
+    )
+    const [first, again] = examples.slice(-2)
+    if (first && again) await joinMatters(work, first.matter, {ids: again.matter.id})
+  })
+}
