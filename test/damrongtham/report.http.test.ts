@@ -91,6 +91,14 @@ test('an end that is entered late counts in its own month', async (t) => {
   t.like((await report('month=2027-01')).counts.total, {all: 0})
 })
 
+test('a matter that went to HR leaves no topic in the past', async (t) => {
+  const {matter, on, report, parts} = await office(t)
+  const {id} = await matter({receivedOn: '2026-11-20'})
+  await on('2027-01-05', id, {state: 'handed-over', topic: null})
+  t.like((await report('month=2026-11')).counts, {total: {all: 0}, handedOver: 1})
+  t.deepEqual(await parts.db.selectFrom('matterStanding').select('topic').distinct().execute(), [{topic: null}])
+})
+
 test('a period that cannot be read or has not begun is the present month', (t) => {
   for (const asked of [{month: '2027-02'}, {month: '2026-13'}, {month: '0000-01'}, {year: '2571'}, {year: 'x'}])
     t.deepEqual(periodOf(asked, '2027-01-15'), {year: 2570, month: '2027-01', from: '2027-01-01', until: '2027-01-15'})

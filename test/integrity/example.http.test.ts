@@ -10,7 +10,9 @@ test('the example has twelve dockets, each where its story leaves it and open to
   const as = (account: string) => signedIn(parts, nobody, account)
   const [head, chief] = [await as('hr-head'), await as('head-of-office')]
   const [next, address]: [Record<string, string>, Record<string, string>] = [{}, {}]
-  for (const {id, state, desk} of await parts.db.selectFrom('docket').selectAll().execute()) {
+  const ofCentre = parts.db.selectFrom('handover').select('docketId')
+  const dockets = parts.db.selectFrom('docket').selectAll().where('id', 'not in', ofCentre)
+  for (const {id, state, desk} of await dockets.execute()) {
     address[state] = `/integrity/dockets/${id}`
     const page = (await (desk === 'hr-head' ? head : chief).getJson(`/integrity/dockets/${id}`)).json()
     next[state] = page.next.map(({kind}: {kind: string}) => kind).join()

@@ -47,6 +47,9 @@ async function keepSome({db, today}: Work, ids: string[]): Promise<void> {
     .execute()
   const rows: Standing[] = []
   for (const {id: matterId, topic, nature, state, closedOn, ...was} of found) {
+    // nothing of what HR has stays with the centre
+    if (state === 'handed-over')
+      await db.updateTable('matterStanding').set({topic: null}).where('matterId', '=', matterId).execute()
     const is = {topic, nature, progress: progressOf[state], closedOn: state === 'closed' ? closedOn : null}
     if (!differs({topic: was.topicWas, nature: was.natureWas, progress: was.progress, closedOn: was.closedWas}, is))
       continue

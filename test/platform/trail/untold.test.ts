@@ -16,6 +16,10 @@ const untold: Reasons = {
     'agreementReport.progress agreementReport.scale engagement.atReport',
   'repeats by date what the events about a person, position or matter tell':
     'officialPosting.* officialSalary.* officialStatus.* officialCircumstancePast.* positionState.* matterStanding.*',
+  'is emptied when a matter goes to HR, and would tell what it was about':
+    'matter.topic matter.district matter.subdistrict matter.spot matter.petitionerKind matter.replyWay',
+  'is told as the number of the letter, or by the event of its signature': 'link.year link.number link.signature',
+  'follows from what is told of a matter': 'outsideNumber.keyedVersion telling.stands',
   'follows from other records':
     'auditable.assessors riskAssessment.things riskAssessment.stamp riskAssessment.assessed riskAssessment.frozenAt ' +
     'register.lastNumber official.positionId meeting.members meeting.present',
@@ -28,6 +32,7 @@ const untold: Reasons = {
     'committeeMember.office',
   'is saved while somebody types; the event of the minutes tells it': 'agendaItem.discussion',
   'is for the person and his assessor; the result is told': 'appraisalItem.selfScore appraisalShare.selfComment',
+  'would tell who came to the Damrongtham centre': 'petitioner.*',
   'is encrypted': 'permissionRequest.contactSealed',
   'is known when the last piece of a new file is written': 'file.sha256',
   'would tell the whole committee whom a secret matter concerns': 'agendaOffer.concerned',
@@ -44,11 +49,8 @@ const untoldAtFirst: Reasons = {
   'is told in another unit': 'auditorTraining.minutes workHours.minutes indicatorResult.value',
   'is told by its length, as it may be many pages':
     'auditCharter.text longTermAuditPlan.strategy engagementReport.summary',
-  'is told by its length, as it goes out of sight with its matter':
-    'consumerDispute.firmAddress consumerDispute.damage consumerDispute.wish consumerDispute.evidence',
   'is how a file was read; the file and the hash of its rows are told': 'ledger.fields ledger.sheets',
   'would let a guessed letter or code be tried': 'complainant.letterHash complainant.receiptHash',
-  'would tell who came to the Damrongtham centre': 'petitioner.*',
   'is for few eyes': 'ballot.choice recusal.ground recusal.way riskOpinion.scores',
   'says how the record came about':
     'account.lang decision.amount decision.note mandate.matters appraisalReview.agrees correctionRequest.asked ' +
