@@ -81,6 +81,7 @@ export async function demo(parts: Parts): Promise<void> {
     })
   await takeAlong(parts, head, examples)
   await inWork(parts, head, (work) => permissionDemo(work, parts))
+  await fieldDemo(parts, officer, unitId)
   await inWork(parts, officer, async (work) => {
     const ended = await matters.all(work.db, work.ability).where('closedOn', '<', addDays(today, -14)).execute()
     for (const {id, number, fiscalYear, version} of ended) {

@@ -30,6 +30,7 @@ test('each auditor has one opinion of a thing, and gives it again in place of th
   t.regex(html, /ความเห็นที่สอง/)
   t.regex(html, /รายงาน สตง\./)
   t.regex((await auditor.client.get(`${road}/risk`)).text, /value="3"[^>]*checked/, 'his own scores stand in his form')
+  t.regex((await auditor.client.get(`${road}/risk`)).text, /id="centre-matters"/, 'beside what the public brought')
   const {items} = await read(chief, `${risk}?year=${year}`)
   t.like(items[0], {rank: 1, assessors: 2})
   const wrong = await auditor.client.post(`${road}/risk`, {...scores('4'), finance: '', reason: ''})

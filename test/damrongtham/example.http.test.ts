@@ -18,11 +18,6 @@ onceOf(test)(
     const nobody = await serve(t, parts)
     t.is((await nobody.get('/tell')).status, 200)
     const auditor = await signedIn(parts, nobody, 'auditor')
-    const {id} = await parts.db
-      .selectFrom('auditable')
-      .select('id')
-      .orderBy('fiscalYear', 'desc')
-      .executeTakeFirstOrThrow()
-    t.regex((await auditor.get(`/audit/universe/${id}/risk`)).text, /name="submission".*id="centre-matters"/s)
+    t.regex((await auditor.get('/audit/risk')).text, /id="centre-matters".*ที่ทำการปกครองอำเภอดอนตาล/s)
   },
 )
