@@ -15,10 +15,13 @@ import {type DemoAct, tellingDemo} from './telling/demo.ts'
 
 export type Example = {matter: MatterTable; story: Story; at: number}
 
+/** The district that has an account in the example answers for all its matters. */
+const withContact = 'ดอนตาล'
+
 /** Only some go to an agency, as a signed letter takes the longest to make. */
 function linkOf({matter, at}: Example, age: number): LinkStory['until'] | null {
   if (age > 60) return at % 8 === 0 ? 'checked' : null
-  if (matter.district === 'ดอนตาล') return age > 30 ? 'sent' : age > 9 ? 'answered' : 'at-work'
+  if (matter.district === withContact) return age > 30 ? 'sent' : age > 9 ? 'answered' : 'at-work'
   if (at % 2 === 1) return null
   if (age < 9) return (['proposed', 'sent', 'not-ours'] as const)[at % 3] ?? null
   return age > 11 && at % 4 === 0 ? 'checked' : at % 3 === 0 ? 'answered' : 'sent'
@@ -40,7 +43,7 @@ export async function takeAlong(parts: Parts, head: Caller, examples: readonly E
     await take(each, matter.receivedOn, first)
     if (first !== 'ours' || disputes.includes(each)) continue
     const until = story.agency === '' ? null : linkOf(each, ageOf(each))
-    const unit = until && (await unitNamed(parts.db, story.agency))
+    const unit = until && matter.district !== withContact && (await unitNamed(parts.db, story.agency))
     if (until) links.set(each, {matter, until, answer: story.end, ...(unit && {agency: unit.name})})
     if (!until || until === 'checked') ours.push(each)
   }
