@@ -125,7 +125,7 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/reports/memo': reads,
   'GET /damrongtham/reports/letter': reads,
   'GET /damrongtham/reports/export.xlsx': reads,
-  'GET /damrongtham/reports/agencies': [...reads, 'chief-auditor', 'auditor'],
+  'GET /damrongtham/reports/agencies': [...reads, 'chief-auditor', 'auditor', 'auditor-2'],
   'GET /damrongtham/outside/export.xlsx': keeps,
   'GET /damrongtham/outside': keeps,
   'POST /damrongtham/outside': keeps,
