@@ -94,3 +94,15 @@ test('his papers do not open to whoever resets his password, and he is asked onl
   await officer.postJson(wayTo(await page(), 'ownAdmission'), {reason: 'เจ้าตัวยืนยันต่อหน้า'})
   t.deepEqual(await readBy(taker), ['early', 'order'])
 })
+
+test('the accused reads his own last day to object, moved past a day off, and nobody else’s', async (t) => {
+  const {accused, put, his, hers} = await inquiry(t)
+  await put('order-served', {way: 'hand', knownOn: '2027-01-09'}, '2027-01-09', his)
+  await put('order-served', byHand, undefined, hers)
+  const [{due}] = (await accused.getJson(own)).json().matters
+  t.deepEqual(
+    due.map(({name, lastDay}: Record<string, string>) => [name, lastDay]),
+    [['object', '2027-01-18']],
+  )
+  t.regex((await accused.get(own)).text, /18 มกราคม/)
+})

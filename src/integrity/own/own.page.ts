@@ -3,7 +3,8 @@ import type {Step} from '../docket/dossier.ts'
 import type {AccusedTable, DocketTable} from '../docket/tables.ts'
 import {type Own, ownAddress} from './own.ts'
 
-export type Served = {docket: DocketTable; who: AccusedTable; own: Own[]}
+/** `due`: the last days of what he may still do. */
+export type Served = {docket: DocketTable; who: AccusedTable; own: Own[]; due: {name: string; lastDay: string}[]}
 
 function outcomeOf(step: Step, who: AccusedTable, t: Translate): string | null {
   if (step.kind === 'discharged' || step.kind === 'appeal-decided')
@@ -19,8 +20,9 @@ export function ownPage(served: readonly Served[], papers: ReadonlySet<string>, 
     title,
     crumbs: [{label: title, href: null}],
     lead: t('dockets.own.lead'),
-    matters: served.map(({docket: {reference}, who, own}) => ({
+    matters: served.map(({docket: {reference}, who, own, due}) => ({
       title: t('docket.title', {reference}),
+      due: due.map(({name, lastDay}) => ({name, lastDay, label: t(`deadline.${name}.name`)})),
       items: own.map(({step, shows}) => ({
         kind: step.kind,
         what: t(step.kind === 'inquiry-reported' ? 'dockets.own.result' : `docket.step.${step.kind}`),

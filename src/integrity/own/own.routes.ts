@@ -3,8 +3,13 @@ import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {notFound} from '../../platform/refusal.ts'
 import {recordSeen} from '../../platform/seen.ts'
+import {holidayCalendar} from '../../platform/settings/index.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {timingOf} from '../clock/clock.ts'
+import {clocksOf} from '../clock/clocks.ts'
 import {dockets, dossiersOf} from '../docket/docket.store.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import {lawOf} from '../law.ts'
 import {stepPaper} from '../step/paper.ts'
 import {ownPage, type Served} from './own.page.ts'
 import {servedOn, withPapers} from './own.store.ts'
@@ -15,13 +20,22 @@ export function ownRoutes(router: Routes, parts: Parts): void {
   router.get(`${ownAddress}/:step`, (ctx) => showPaper(ctx as Ctx, parts))
 }
 
-async function servedOf(ctx: Ctx, {db}: Parts): Promise<Served[]> {
+async function servedOf(ctx: Ctx, parts: Parts): Promise<Served[]> {
+  const [{db}, today] = [parts, parts.clock.today()]
   const {actor} = ctx.state.caller
   const rows = await servedOn(db, actor).selectAll('docket').orderBy('docket.id', 'desc').execute()
-  return (await dossiersOf(db, rows)).flatMap((dossier) =>
+  const [dossiers, law, calendar] = await Promise.all([dossiersOf(db, rows), lawOf({parts, db}), holidayCalendar(db)])
+  const dueOf = (dossier: Dossier, id: string) =>
+    clocksOf(dossier, law, today).flatMap((clock) => {
+      const {state, lastDay} = timingOf(clock, calendar, today)
+      return clock.whose === 'person' && clock.accusedId === id && state === 'running'
+        ? {name: clock.name, lastDay}
+        : []
+    })
+  return dossiers.flatMap((dossier) =>
     dossier.accused
       .filter(({officialId}) => officialId === actor.officialId)
-      .map((who) => ({docket: dossier.docket, who, own: ownSteps({...dossier, who})})),
+      .map((who) => ({docket: dossier.docket, who, own: ownSteps({...dossier, who}), due: dueOf(dossier, who.id)})),
   )
 }
 
