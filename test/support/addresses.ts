@@ -49,6 +49,8 @@ const bringsTables: May = [
   'hr-head',
   'hr-officer',
   'agency-clerk',
+  'centre-head',
+  'centre-officer',
 ]
 const seesAuditors: May = ['governor', 'chief-auditor', 'auditor', 'auditor-2']
 const audits: May = ['chief-auditor', 'auditor', 'auditor-2']
