@@ -6,7 +6,6 @@ import {addDays, type Day, daysBetween} from '../platform/thai/day.ts'
 import {type Caller, inWork} from '../platform/work.ts'
 import {consumerDemo} from './consumer/demo.ts'
 import type {Story} from './demo-stories.ts'
-import {joinMatters} from './joining/joining.actions.ts'
 import {type LinkStory, linkDemo} from './link/link.demo.ts'
 import {matters} from './matter/matter.store.ts'
 import type {MatterTable} from './matter/tables.ts'
@@ -69,7 +68,5 @@ export async function takeAlong(parts: Parts, head: Caller, examples: readonly E
       parts,
       disputes.map(({matter}) => matter),
     )
-    const [first, again] = examples.slice(-2)
-    if (first && again) await joinMatters(work, first.matter, {ids: again.matter.id})
   })
 }

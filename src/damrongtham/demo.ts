@@ -10,6 +10,7 @@ import {fiscalYearOf, fiscalYearStart} from '../platform/thai/fiscal-year.ts'
 import {type Caller, inWork} from '../platform/work.ts'
 import {type Example, takeAlong} from './demo-courses.ts'
 import {firstNames, lastNames, stories} from './demo-stories.ts'
+import {deskDemo} from './desk/desk.demo.ts'
 import {fieldDemo} from './field/demo.ts'
 import {type Lists, listsOn} from './lists.ts'
 import {beginMatter} from './matter/matter.actions.ts'
@@ -17,7 +18,8 @@ import {matters} from './matter/matter.store.ts'
 import {putNumber} from './outside/outside.actions.ts'
 import {permissionDemo} from './permission/demo.ts'
 
-const count = 150
+/** Four more are taken at the desk today. */
+const count = 146
 
 const turn = <T>(list: readonly T[], at: number) => list[at % list.length] as T
 
@@ -69,8 +71,7 @@ export async function demo(parts: Parts): Promise<void> {
   const officer = await callerOf(parts, await actorNamed(parts, 'centre-officer'))
   const head = await callerOf(parts, await actorNamed(parts, 'centre-head'))
   const lists = await listsOn(parts.db, today)
-  // the last one writes twice
-  const planned = Array.from({length: count}, (_, at) => matterAt(Math.min(at, count - 2), today, lists))
+  const planned = Array.from({length: count}, (_, at) => matterAt(at, today, lists))
   const examples: Example[] = []
   for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
     await inWork({...parts, clock: clockOn(day)}, officer, async (work) => {
@@ -82,6 +83,7 @@ export async function demo(parts: Parts): Promise<void> {
   await takeAlong(parts, head, examples)
   await inWork(parts, head, (work) => permissionDemo(work, parts))
   await fieldDemo(parts, officer, unitId)
+  await deskDemo(parts, head, unitId)
   await inWork(parts, officer, async (work) => {
     const ended = await matters.all(work.db, work.ability).where('closedOn', '<', addDays(today, -14)).execute()
     for (const {id, number, fiscalYear, version} of ended) {
