@@ -12,7 +12,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
   const page = await as('hr-officer')
   await page.goto('/')
   await page.getByRole('link', {name: 'รายการที่ไม่เป็นไปตามเกณฑ์'}).click()
-  t.is(await page.locator('tbody tr').count(), 5)
+  t.is(await page.locator('tbody tr').count(), 6)
   await page.locator('tr', {hasText: misdated}).getByRole('link').first().click()
   await heading(page, 'วันพ้นจากราชการ').waitFor()
   const told = await page.locator('.law-breached').innerText()
@@ -32,7 +32,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
   t.regex(await panel.innerText(), /เป็นไปตามเกณฑ์/)
   t.notRegex(await panel.innerText(), /ไม่เป็นไปตามเกณฑ์/)
   await page.goto('/compliance/results?outcome=breached')
-  t.is(await page.locator('tbody tr').count(), 4)
+  t.is(await page.locator('tbody tr').count(), 5)
 })
 
 test.serial('a draft order that breaks a rule says so before it goes up, and is put right from there', async (t) => {

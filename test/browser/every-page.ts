@@ -19,7 +19,13 @@ export function everyPage(lang: 'th' | 'en'): void {
   const opened = new Set<string>()
   const seen = new Set<string>()
   // what the governor sees more than others stands in both languages in the papers themselves: one walk is enough
-  const accounts = ['admin', 'hr-head', 'chief-auditor', ...(lang === 'th' ? ['governor'] : []), 'official']
+  const accounts = [
+    'admin',
+    'hr-head',
+    'chief-auditor',
+    ...(lang === 'th' ? ['governor', 'centre-head', 'district-contact'] : []),
+    'official',
+  ]
   for (const account of accounts)
     test.serial(`every page that ${account} can come to is sound`, async (t) => {
       const {as, parts} = house()

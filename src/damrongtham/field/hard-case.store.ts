@@ -4,7 +4,10 @@ import type {Reader} from '../../platform/db/database.ts'
 import {matterSubject, openStates} from '../matter/matter.ts'
 import {offeredAs} from './taking-back.ts'
 
-/** Open matters, and those whose offer can still be taken back. Unasked: the latest that were looked at on the spot. */
+/**
+ * Open matters, and those whose offer can still be taken back. Unasked: the latest that were looked at on the spot.
+ * A consumer's dispute has its own way to a committee.
+ */
 export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
   const query = db
     .selectFrom('matter')
@@ -14,6 +17,7 @@ export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string
   if ('most' in which)
     return query
       .where('state', 'in', openStates)
+      .where('nature', '<>', 'consumer')
       .where('id', 'in', db.selectFrom('siteVisit').select('matterId'))
       .limit(which.most)
       .execute()
@@ -25,7 +29,9 @@ export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string
     .where('agendaOffer.state', '=', 'waiting')
   return query
     .where('id', 'in', ['', ...which.ids])
-    .where((where) => where.or([where('state', 'in', openStates), where('id', 'in', waiting)]))
+    .where((where) =>
+      where.or([where('state', 'in', openStates).and('nature', '<>', 'consumer'), where('id', 'in', waiting)]),
+    )
     .execute()
 }
 
