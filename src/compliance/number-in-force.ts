@@ -54,6 +54,20 @@ export async function numberSources(parts: {slices: readonly Slice[]}) {
   }
 }
 
+/** Numbers that a slice cannot do without, under names of its own. The answer throws when no rule has one. */
+export async function namedNumbers<Name extends string>(
+  parts: {slices: readonly Slice[]},
+  db: Reader,
+  numbers: Record<Name, NumberOf>,
+): Promise<(name: Name, day: Day) => number> {
+  const inForce = await numbersInForce(parts, db)
+  return (name, day) => {
+    const number = inForce(numbers[name], day)
+    if (number === null) throw new Error(`no rule has the number ${name}`)
+    return number
+  }
+}
+
 /** All numbers of a rule over time, for a slice that knows no rules. @throws Error when there is no such rule */
 export async function lawNumbers(parts: Pick<Parts, 'db' | 'slices'>, id: string): Promise<LawNumbers> {
   const rule = catalogueOf(parts).rules.get(id)

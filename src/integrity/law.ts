@@ -1,5 +1,5 @@
 // The numbers of the law on discipline, by plain names. Each stands in a rule, where the office may have set its own.
-import {numbersInForce} from '../compliance/index.ts'
+import {namedNumbers} from '../compliance/index.ts'
 import type {Reader} from '../platform/db/database.ts'
 import type {Parts} from '../platform/slice.ts'
 import type {Day} from '../platform/thai/day.ts'
@@ -65,11 +65,5 @@ export type LawNumber = keyof typeof lawNumbers
 export type Law = (name: LawNumber, day: Day) => number
 
 /** One query, however many numbers are asked for afterwards. */
-export async function lawOf({parts, db}: {parts: Pick<Parts, 'slices'>; db: Reader}): Promise<Law> {
-  const inForce = await numbersInForce(parts, db)
-  return (name, day) => {
-    const number = inForce(lawNumbers[name], day)
-    if (number === null) throw new Error(`no rule has the number ${name}`)
-    return number
-  }
-}
+export const lawOf = ({parts, db}: {parts: Pick<Parts, 'slices'>; db: Reader}): Promise<Law> =>
+  namedNumbers(parts, db, lawNumbers)

@@ -1,5 +1,5 @@
 // The numbers of the law on consumers and permissions, by plain names, and what falls due by them.
-import {numbersInForce} from '../../compliance/index.ts'
+import {namedNumbers} from '../../compliance/index.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Parts, Task} from '../../platform/slice.ts'
@@ -16,14 +16,7 @@ const numbers = {
 
 export type Law = (name: keyof typeof numbers, day: Day) => number
 
-export async function lawOf(parts: Pick<Parts, 'slices'>, db: Reader): Promise<Law> {
-  const inForce = await numbersInForce(parts, db)
-  return (name, day) => {
-    const number = inForce(numbers[name], day)
-    if (number === null) throw new Error(`no rule has the number ${name}`)
-    return number
-  }
-}
+export const lawOf = (parts: Pick<Parts, 'slices'>, db: Reader): Promise<Law> => namedNumbers(parts, db, numbers)
 
 /** Something to do; `what` is a message key. */
 export type Due = {what: string; dueOn: Day | null}
