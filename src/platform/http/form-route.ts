@@ -1,4 +1,5 @@
 // The two routes of a form: GET shows it, POST acts on it. A refused form comes back with everything the person typed.
+import {knowFile} from '../files/file-kind.ts'
 import {idPattern} from '../ids.ts'
 import {type Message, type Problem, Refusal, type RefusalKind, statusOf} from '../refusal.ts'
 import type {Parts, Routes} from '../slice.ts'
@@ -58,12 +59,22 @@ async function sendForm(ctx: Ctx, {show, submit}: Pick<FormRoute, 'submit'> & Pa
     if (!show || !(atFields || shownOverForm.has(error.kind)) || wantsJson(ctx)) throw error
     await show(ctx, {
       values: ctx.state.body,
-      problems: error.problems,
+      problems: [...error.problems, ...(error.kind === 'invalid' ? await wrongAttachment(ctx, error.problems) : [])],
       refused: atFields ? null : error.told,
       detail: error.detail,
       status: statusOf[error.kind],
     })
   }
+}
+
+/** Attachments are looked at only when they are stored, which a refused form does not come to. */
+async function wrongAttachment({state}: Ctx, told: readonly Problem[]): Promise<Problem[]> {
+  if (!state.account || told.some(({field}) => field === 'files')) return []
+  for (const {field, name, bytes} of state.uploads) {
+    const known = field === 'files' && (await knowFile(name, bytes))
+    if (known && !known.ok) return [{field, message: known.problem}]
+  }
+  return []
 }
 
 /** The caller of this request, with the one-time id of the submitted form. */
