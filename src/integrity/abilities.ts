@@ -1,5 +1,5 @@
 import type {Abilities, DefineAbilities} from '../platform/access/ability.ts'
-import type {Office} from '../platform/access/mandate.ts'
+import {type Office, offices} from '../platform/access/mandate.ts'
 import {desks, disciplineMatter, docketSubject} from './docket/docket.ts'
 import {matterAbilities} from './resolution/withheld.ts'
 import {barredPapers, dutiesHeld, keptPapers, lapsedDuties} from './ties.ts'
@@ -41,16 +41,15 @@ const commanded = ({provinces, mandates}: Abilities, of: Office = 'governor'): s
 
 /** Papers of a docket pass no front office: its keepers record what was signed with a pen. */
 function paperAbilities(define: Abilities): void {
-  const {actor, allow, forbid, has, tied} = define
+  const {allow, forbid, has, tied} = define
   const [matter, kept, barred] = [disciplineMatter, tied(keptPapers), tied(barredPapers)]
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: kept}})
   allow('recall', 'Decision', {id: {$in: kept}})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: kept}})
-  for (const office of new Set(actor.mandates.map((mandate) => mandate.office))) {
-    if (commanded(define, office).length > 0) continue
-    forbid('decide', 'DecisionStep', {matter, office})
-    forbid('read', 'DecisionStep', {matter, office, decisionId: {$nin: kept}, signedBy: {$ne: actor.accountId}})
-  }
+  // unlike other papers, they are not left to whoever once signed them
+  const notHis = {matter, office: {$nin: offices.filter((office) => commanded(define, office).length > 0)}}
+  forbid('decide', 'DecisionStep', notHis)
+  forbid('read', 'DecisionStep', {...notHis, decisionId: {$nin: kept}})
   if (barred.length === 0) return
   forbid(['read', 'decide', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: barred}})
   forbid(['read', 'recall'], 'Decision', {id: {$in: barred}})

@@ -4,10 +4,10 @@ import {tiesOf} from './ties.store.ts'
 
 /** The kinds of duty that he has in any docket. */
 export const dutiesHeld = 'integrity.duties'
-/** His duties whose last day has passed, until the nightly job ends them. */
+/** His duties that are over, until the nightly job ends them. */
 export const lapsedDuties = 'integrity.lapsed-duties'
 /**
- * Papers for decision: those under way in dockets that he keeps; all of the dockets that are closed to him, with those
+ * Papers for decision: those under way or just ended in dockets that he keeps; all of the dockets that are closed to him, with those
  * that he proposed in a docket that is no longer his.
  */
 export const keptPapers = 'integrity.kept-papers'

@@ -99,3 +99,27 @@ test('a step recorded by mistake is withdrawn and stays in the docket', async (t
   t.is((await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ผิดแฟ้ม'})).status, 303)
   t.like((await page()).steps, [{state: 'withdrawn', words: 'โทรนัดพยาน', withdraw: null}])
 })
+
+test('a file that is not what its name says is told together with the other errors of its form', async (t) => {
+  const {docket, officer} = await docketOffice(t)
+  const file = {field: 'files', name: 'ไม่ใช่.pdf', bytes: new TextEncoder().encode('only words')}
+  const {status, text} = await officer.upload(`${(await docket()).address}/steps/new/note`, {onDay: '31/2/2570'}, file)
+  t.is(status, 422)
+  for (const field of ['onDay', 'words', 'files']) t.regex(text, new RegExp(`id="f-${field}-error"`))
+})
+
+test('who records a pen signature is led to the paper, and a second tab is told who was first', async (t) => {
+  const {open, head, chief, governor, parts} = await takenUp(t)
+  const {send, sign, page} = await open()
+  await send('grounds-decided', grounds)
+  await sign([chief], {outcome: 'agree'})
+  const form = `${(await page()).waiting[0].decision}/paper`
+  const {version} = await parts.db.selectFrom('decision').select('version').executeTakeFirstOrThrow()
+  const fields = {outcome: 'approve', signer: governor.accountId, signedOn: '15/1/2570', version: String(version)}
+  const scan = {field: 'scan', name: 'scan.pdf', bytes: new TextEncoder().encode('%PDF-1.4\n%%EOF\n')}
+  const {status, location} = await head.upload(form, fields, scan)
+  t.is(status, 303)
+  t.is((await head.get(location ?? '')).status, 200)
+  t.is((await head.upload(form, fields, scan)).status, 409)
+  t.is((await page()).state, 'serious')
+})

@@ -163,8 +163,52 @@ test('an officer does not take a docket out of the HR group, nor anybody out of 
   await head.postJson(`${address}/duties/new`, {official: left.name})
   await parts.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
   await dismiss(officer)
-  t.deepEqual([await statusOf(officer, address), await statusOf(left, address)], [404, 200])
+  t.is(await statusOf(officer, address), 404)
   await planGuard(parts)
   await runJobs(parts)
   t.is(await statusOf(left, address), 404)
+})
+
+test('an officer whose role in the HR group ran out yesterday finds no docket, until he is assigned anew', async (t) => {
+  const {docket, head, officer, parts} = await changing(t)
+  const {address} = await docket()
+  await parts.db
+    .updateTable('roleGrant')
+    .set({toDay: '2027-01-15'})
+    .where('accountId', '=', officer.accountId)
+    .execute()
+  t.is(await statusOf(officer, address), 200)
+  onDay(parts, '2027-01-16')
+  t.is(await statusOf(officer, address), 404, 'before any job has run')
+  await planGuard(parts)
+  await runJobs(parts)
+  await head.postJson(`${address}/duties/new`, {official: officer.name})
+  await parts.db.updateTable('docketDuty').set({recordedAt: '2027-01-16T03:00:00.000Z'}).execute()
+  t.is(await statusOf(officer, address), 200)
+})
+
+test('who left the service yesterday finds no docket, also before any job has run', async (t) => {
+  const {docket, head, colleague, parts} = await changing(t)
+  const left = await colleague('เกษียณ ไปแล้ว')
+  const {address} = await docket()
+  await head.postJson(`${address}/duties/new`, {official: left.name})
+  t.is(await statusOf(left, address), 200)
+  await parts.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
+  onDay(parts, '2027-01-16')
+  t.is(await statusOf(left, address), 404)
+})
+
+test('who signed a paper of a docket does not take it with him out of his office', async (t) => {
+  const {docket, chief, governor, dismiss} = await changing(t)
+  const {put, send, sign, page} = await docket()
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  await send('grounds-decided', {grounds: 'serious', words: 'มีหลักฐานการโอนเงิน'})
+  const paper = (await page()).waiting[0].decision
+  await sign()
+  for (const signer of [chief, governor]) {
+    t.is(await statusOf(signer, paper), 200)
+    await dismiss(signer)
+    t.is(await statusOf(signer, paper), 404)
+    t.notRegex((await signer.get('/decisions/signed')).text, /มีมูล/)
+  }
 })

@@ -1,9 +1,9 @@
 import {sql} from 'kysely'
-import {leftService} from '../../../personnel/index.ts'
 import type {Reader} from '../../../platform/db/database.ts'
 import {holders} from '../../../platform/identity/index.ts'
 import type {Day} from '../../../platform/thai/day.ts'
 import {desks} from '../docket.ts'
+import {isOver} from '../duty-over.store.ts'
 
 const batch = 250
 
@@ -77,12 +77,7 @@ const held = (db: Reader) =>
 export const dutiesOf = (db: Reader, accountIds: string[]) =>
   held(db).where('docketDuty.accountId', 'in', accountIds).where('restedOn', 'is', null).execute()
 
-/** Those whose last day has passed, or whose holder has left the service. */
-export const dutiesOver = (db: Reader, day: Day) =>
-  held(db)
-    .leftJoin('official', 'official.id', 'docketDuty.officialId')
-    .where((where) => where.or([where('untilOn', '<', day), where('official.status', '=', leftService)]))
-    .execute()
+export const dutiesOver = (db: Reader, day: Day) => held(db).where(isOver(db, day)).execute()
 
 export const accusedWith = (db: Reader, accountIds: string[]) =>
   db

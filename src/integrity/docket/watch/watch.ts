@@ -10,6 +10,7 @@ import {inWork, type Recorded, type Work} from '../../../platform/work.ts'
 import {concerns, officialsIn} from '../concern.ts'
 import {accusedRows, dossiersOf, duties} from '../docket.store.ts'
 import {desks} from '../docket.ts'
+import {ofHr} from '../duty-over.store.ts'
 import {type Watcher, watchersOn} from '../guard.store.ts'
 import {deskAmong, guard, stops} from '../guard.ts'
 import {
@@ -60,8 +61,6 @@ async function distrust(work: Work, accountIds: string[]): Promise<void> {
   for (const {unitId, ...row} of await accusedWith(work.db, accountIds))
     await accusedRows.change(work, row, {accountId: null}, 'duty-rested', {unitId})
 }
-
-const ofHr = ['hr-head', 'hr-officer'] as const
 
 /** An officer does not take his dockets with him out of the HR group. */
 async function restFormerOfficers(work: Work, grants: Awaited<ReturnType<typeof grantsAmong>>): Promise<void> {
