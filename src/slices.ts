@@ -1,7 +1,10 @@
 import {audit} from './audit/index.ts'
 import {committee} from './committee/index.ts'
 import {compliance} from './compliance/index.ts'
+import {control} from './control/index.ts'
 import {damrongtham} from './damrongtham/index.ts'
+import {development} from './development/index.ts'
+import {duties} from './duties/index.ts'
 import {home} from './home.ts'
 import {integrity} from './integrity/index.ts'
 import {performance} from './performance/index.ts'
@@ -20,6 +23,7 @@ import {settings} from './platform/settings/index.ts'
 import type {Slice} from './platform/slice.ts'
 import {tables} from './platform/table/index.ts'
 import {trail} from './platform/trail/index.ts'
+import {privacy} from './privacy/index.ts'
 import {quality} from './quality/index.ts'
 
 /** All slices, lower ones first: a department may use only those before it. */
@@ -46,4 +50,8 @@ export const slices: Slice[] = [
   performance,
   integrity,
   damrongtham,
+  duties,
+  development,
+  control,
+  privacy,
 ]

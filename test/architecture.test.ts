@@ -24,7 +24,6 @@ function sourceAt(path: string): Source {
 
 const sources = read('src')
 const migrations = read('migrations')
-const slices = ['personnel', 'compliance', 'audit', 'quality', 'committee', 'performance', 'integrity', 'damrongtham']
 
 /** Which slices each may know. */
 const arrows: Record<string, string[]> = {
@@ -36,7 +35,12 @@ const arrows: Record<string, string[]> = {
   damrongtham: ['integrity', 'committee', 'compliance', 'personnel'],
   integrity: ['committee', 'compliance', 'personnel'],
   performance: ['committee', 'compliance', 'personnel'],
+  duties: ['integrity', 'performance', 'committee', 'compliance', 'personnel'],
+  development: ['duties', 'performance', 'compliance', 'personnel'],
+  control: ['duties', 'audit', 'compliance', 'personnel'],
+  privacy: ['duties', 'compliance', 'personnel'],
 }
+const slices = Object.keys(arrows)
 
 const sliceOf = (path: string) => /^src\/([a-z]+)\//.exec(path)?.[1] ?? null
 const all = (source: Source) => [...source.imports, ...source.typeImports]

@@ -71,6 +71,13 @@ export const demoPeople: DemoPerson[] = [
   {account: 'centre-head', called: 'หัวหน้ากลุ่มงานศูนย์ดำรงธรรมจังหวัด', role: 'centre-head', unit: province},
   {account: 'centre-officer', called: 'เจ้าหน้าที่ศูนย์ดำรงธรรมจังหวัด', role: 'centre-officer', unit: province},
   {account: 'district-contact', called: 'ปลัดอำเภอดอนตาล', role: 'centre-contact', unit: 'ปค.อ.ดอนตาล'},
+  {
+    account: 'control-secretary',
+    called: 'เลขานุการคณะกรรมการควบคุมภายในจังหวัด',
+    role: 'control-secretary',
+    unit: province,
+  },
+  {account: 'privacy-officer', called: 'เจ้าหน้าที่คุ้มครองข้อมูลส่วนบุคคล', role: 'privacy-officer', unit: province},
   {account: 'official', called: 'ข้าราชการ', role: null, unit: null, nationalId: '9490213343801'},
   // the chief auditor selects this person for an assessment
   {account: 'assessor', called: 'นายธีรพล วัฒนโกศล', role: null, unit: null},

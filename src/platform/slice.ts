@@ -14,6 +14,7 @@ import type {Door} from './http/doors.ts'
 import type {Render} from './http/render.ts'
 import type {Router} from './http/router.ts'
 import type {JobRunner} from './jobs/job.ts'
+import type {LivePage} from './live-page.ts'
 import type {Lang} from './messages/index.ts'
 import type {Message} from './refusal.ts'
 import type {JudgedRecord, JudgedSubject} from './rules/judged.ts'
@@ -219,6 +220,10 @@ export type Slice = {
   /** Tables that it takes, by kind. @throws Refusal when the caller may not send such a one now */
   tables?: Record<string, (parts: Parts, caller: Caller, about: About) => Promise<Intake>>
   panels?: PanelsFor
+  /** What stands on everybody's first page below his work. */
+  firstPage?(parts: Parts, caller: Caller, lang: Lang): Promise<Panel[]>
+  /** By names of the kind `hr-report`. */
+  live?: Record<string, LivePage>
   offers?: Record<string, OfferKind>
   /** Called before the program begins to serve, with the database ready: plans work that a new release requires. */
   start?(parts: Parts): Promise<void>

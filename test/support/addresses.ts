@@ -2,10 +2,20 @@ import {agreementAddresses} from './agreement-addresses.ts'
 import {appraisalAddresses} from './appraisal-addresses.ts'
 import {calibrationAddresses} from './calibration-addresses.ts'
 import {centreAddresses} from './centre-addresses.ts'
+import {controlAddresses} from './control-addresses.ts'
+import {developmentAddresses} from './development-addresses.ts'
+import {dutyAddresses} from './duty-addresses.ts'
+import {ethicsAddresses} from './ethics-addresses.ts'
+import {giftAddresses} from './gift-addresses.ts'
 import {integrityAddresses} from './integrity-addresses.ts'
+import {liaisonAddresses} from './liaison-addresses.ts'
 import {matrixAddresses} from './matrix-addresses.ts'
 import {meetingAddresses} from './meeting-addresses.ts'
+import {opennessAddresses} from './openness-addresses.ts'
+import {pmqaAddresses} from './pmqa-addresses.ts'
+import {privacyAddresses} from './privacy-addresses.ts'
 import {qualityAddresses} from './quality-addresses.ts'
+import {retentionAddresses} from './retention-addresses.ts'
 
 /** The people of the example province who send the requests. */
 export type Who =
@@ -29,6 +39,8 @@ export type Who =
   | 'centre-head'
   | 'centre-officer'
   | 'district-contact'
+  | 'control-secretary'
+  | 'privacy-officer'
 
 /**
  * 'public': without signing in. 'everybody': anybody who is signed in, although other people's records are still not
@@ -56,6 +68,8 @@ const seesAuditors: May = ['governor', 'chief-auditor', 'auditor', 'auditor-2']
 const audits: May = ['chief-auditor', 'auditor', 'auditor-2']
 const headsAudit: May = ['chief-auditor']
 const confirms: May = [
+  'control-secretary',
+  'privacy-officer',
   'centre-head',
   'centre-officer',
   'district-contact',
@@ -212,6 +226,16 @@ export const addresses: Record<string, May> = {
   ...matrixAddresses,
   ...integrityAddresses,
   ...centreAddresses,
+  ...dutyAddresses,
+  ...giftAddresses,
+  ...developmentAddresses,
+  ...liaisonAddresses,
+  ...controlAddresses,
+  ...privacyAddresses,
+  ...retentionAddresses,
+  ...pmqaAddresses,
+  ...opennessAddresses,
+  ...ethicsAddresses,
   ...meetingAddresses,
   ...qualityAddresses,
   ...appraisalAddresses(officials),

@@ -22,6 +22,9 @@ export const roles = [
   'centre-head',
   'centre-officer',
   'centre-contact',
+  'control-secretary',
+  'control-contact',
+  'privacy-officer',
 ] as const
 
 export type Role = (typeof roles)[number]

@@ -21,6 +21,9 @@ export const powerfulRoles = [
   'centre-head',
   'centre-officer',
   'centre-contact',
+  'control-secretary',
+  'control-contact',
+  'privacy-officer',
 ] as const satisfies Role[]
 
 export type PowerfulRole = (typeof powerfulRoles)[number]

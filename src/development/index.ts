@@ -1,0 +1,6 @@
+// Personnel development: needs, plans, courses, and the lists for royal decorations.
+import type {Slice} from '../platform/slice.ts'
+
+export const development: Slice = {
+  name: 'development',
+}

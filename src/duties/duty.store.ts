@@ -1,0 +1,100 @@
+import {canSome} from '../platform/access/ability.ts'
+import {type Role, roles} from '../platform/access/actor.ts'
+import {visible} from '../platform/access/visible.ts'
+import type {Reader} from '../platform/db/database.ts'
+import {translator} from '../platform/messages/index.ts'
+import {namesFrom, noun} from '../platform/noun.ts'
+import type {RecordKind} from '../platform/slice.ts'
+import {withEvents} from '../platform/with-events.ts'
+import {
+  type DutyKind,
+  type DutyTable,
+  dutyAddress,
+  dutyKinds,
+  dutySubject,
+  evidenceSubject,
+  itemAddress,
+  itemSubject,
+  keepersOf,
+} from './duty.ts'
+
+const outsiders: Role[] = ['administrator', 'external-assessor', 'peer-reviewer', 'committee-member']
+/** All who work in the province read how its duties stand. */
+export const insiders = roles.filter((role) => !outsiders.includes(role))
+
+export const dutyName = ({kind, fiscalYear}: Pick<DutyTable, 'kind' | 'fiscalYear'>, t = translator('th')): string =>
+  t('duty.name', {kind: t(`duty.kind.${kind}`), year: fiscalYear})
+
+/** `keep`: open and close a year, hand out its items. `answer`: work on an item, which its owner may too. */
+export const duties = noun('duty', {
+  subject: dutySubject,
+  event: 'duties.duty',
+  name: namesFrom('duty', (row) => dutyName(row)),
+  untold: ['listHash', 'more'],
+  page: {
+    label: 'duty.one',
+    words: 'duty',
+    href: dutyAddress,
+    abilities({allow, provinces, actor}) {
+      for (const subject of [dutySubject, itemSubject]) {
+        allow('read', subject, {unitId: {$in: provinces(...insiders)}})
+        for (const kind of dutyKinds)
+          allow(['keep', 'answer'], subject, {kind, unitId: {$in: provinces(...keepersOf[kind])}})
+      }
+      if (actor.accountId) allow(['read', 'answer'], itemSubject, {ownerId: actor.accountId})
+    },
+  },
+})
+
+export const items = noun('dutyItem', {
+  subject: itemSubject,
+  event: 'duties.item',
+  name: namesFrom('dutyItem', ({code, title}) => `${code} ${title}`),
+  lists: ['demands', 'met'],
+  untold: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId'],
+  page: {label: 'dutyItem.one', words: 'dutyItem', href: itemAddress},
+})
+
+export const evidence = withEvents('dutyEvidence', {
+  subject: itemSubject,
+  of: 'itemId',
+  event: 'duties.item',
+  as: {title: 'evidence'},
+  known: ['title'],
+  untold: ['dutyId', 'page'],
+})
+
+export const dutyRecords: Record<string, RecordKind> = {
+  ...duties.record,
+  ...items.record,
+  [evidenceSubject]: {
+    label: 'dutyItem.field.evidence',
+    readable: (db, ability) =>
+      canSome(ability, 'read', itemSubject)
+        ? db
+            .selectFrom('dutyEvidence')
+            .innerJoin('dutyItem', 'dutyItem.id', 'dutyEvidence.itemId')
+            .select('dutyEvidence.id')
+            .where(visible(ability, 'read', itemSubject, 'dutyItem'))
+        : null,
+  },
+}
+
+export const dutyOfYear = (db: Reader, unitId: string, kind: DutyKind, fiscalYear: number) =>
+  db
+    .selectFrom('duty')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('kind', '=', kind)
+    .where('fiscalYear', '=', fiscalYear)
+    .executeTakeFirst()
+
+export const dutyById = (db: Reader, id: string) =>
+  db.selectFrom('duty').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+export const itemsOf = (db: Reader, dutyId: string) =>
+  db.selectFrom('dutyItem').selectAll().where('dutyId', '=', dutyId).orderBy('position').execute()
+
+/** Also what was withdrawn. */
+export const evidenceOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
+  db.selectFrom('dutyEvidence').selectAll().where(by, '=', id).orderBy('id').execute()

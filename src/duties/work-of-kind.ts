@@ -1,0 +1,37 @@
+// What one kind of duty adds to the pattern that all share.
+import type {Reader} from '../platform/db/database.ts'
+import type {Lang, Translate} from '../platform/messages/index.ts'
+import type {Message} from '../platform/refusal.ts'
+import type {Panel, Parts} from '../platform/slice.ts'
+import type {Caller, Work} from '../platform/work.ts'
+import type {DutyTable, ItemTable} from './duty.ts'
+
+/** `may` is false in all once the year is closed. */
+export type Reading = {
+  parts: Parts
+  caller: Caller
+  duty: DutyTable
+  may: {keep: boolean; answer: boolean}
+  lang: Lang
+  t: Translate
+}
+
+/** What the reader can do now. `next`: the record waits for it. */
+export type Way = {name: string; label: string; href: string; next: boolean}
+
+export type Section = {main?: Panel[]; aside?: Panel[]; ways?: Way[]}
+
+export type WorkOfKind = {
+  /** On the page of the year, above its items. */
+  year?(reading: Reading): Promise<Section>
+  /** On the page of an item, above its evidence. */
+  item?(reading: Reading, item: ItemTable): Promise<Section>
+  /** The kind has a form of its own for the answer of listed items, and marks them done with `finishItem`. */
+  ownAnswer?: true
+  /** Why the year cannot be closed yet, beside items that are open. */
+  hindrances?(db: Reader, duty: DutyTable): Promise<Message[]>
+  /** Keeps its own papers as the year closes. */
+  closing?(work: Work, parts: Parts, duty: DutyTable): Promise<void>
+  /** Takes over what last year's items and the year itself had; `pairs` are the items with the same code. */
+  copy?(work: Work, years: {from: DutyTable; to: DutyTable}, pairs: {from: ItemTable; to: ItemTable}[]): Promise<void>
+}

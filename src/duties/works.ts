@@ -1,0 +1,9 @@
+// The kinds whose work lies in this slice. Higher slices add to the page of a year through their `panels`.
+import type {DutyKind} from './duty.ts'
+import type {WorkOfKind} from './work-of-kind.ts'
+
+export const works: Partial<Record<DutyKind, WorkOfKind>> = {
+  // ethics
+  // openness
+  // PMQA
+}

@@ -1,0 +1,3 @@
+import type {May} from './addresses.ts'
+
+export const developmentAddresses: Record<string, May> = {}

@@ -1,0 +1,3 @@
+import type {May} from './addresses.ts'
+
+export const liaisonAddresses: Record<string, May> = {}
