@@ -19,6 +19,7 @@ import {integrityTies} from './ties.ts'
 
 export type {Handed} from './centre/centre.ts'
 export {categories, desks, docketSubject} from './docket/docket.ts'
+export {giftPolicyDeclaredOn} from './gift/policy.store.ts'
 
 export const complaintSubject = subjects.complaint
 export const takeFromCentre = later(async () => (await import('./centre/centre.ts')).takeFromCentre)
