@@ -1,3 +1,5 @@
 import type {May} from './addresses.ts'
 
-export const privacyAddresses: Record<string, May> = {}
+export const privacyAddresses: Record<string, May> = {
+  'GET /duties/privacy': 'everybody',
+}

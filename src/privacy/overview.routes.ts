@@ -1,0 +1,20 @@
+import type {Ctx} from '../platform/http/context.ts'
+import {show, wordsFor} from '../platform/http/page.ts'
+import type {Parts, Routes} from '../platform/slice.ts'
+import {type CardFor, privacyAddress} from './privacy.ts'
+
+const cards: CardFor[] = [
+  // what is kept, requests, breaches
+
+  // how long it is kept
+]
+
+export function overviewRoutes(router: Routes, parts: Parts): void {
+  router.get(privacyAddress, async (asked) => {
+    const ctx = asked as Ctx
+    const title = wordsFor(ctx)('privacy.title')
+    const found = await Promise.all(cards.map((card) => card(parts, ctx.state.caller, ctx.state.lang)))
+    const crumbs = [{label: title, href: null}]
+    show(ctx, parts, 'privacy/overview', {title, crumbs, cards: found.filter((card) => card !== null)})
+  })
+}
