@@ -32,7 +32,18 @@ test('every level has its ceiling from 1 December 2557, and none before', (t) =>
       t.is(salaryCeiling(type, level, '2014-11-30'), null)
     }
   }
-  t.is(salaryCeiling('วิชาการ', 'ชำนาญการ', '2027-01-15'), 4_360_000)
-  t.is(salaryCeiling('อำนวยการ', 'สูง', '2027-01-15'), 7_036_000)
-  t.is(salaryCeiling('ทั่วไป', 'ทักษะพิเศษ', '2027-01-15'), 6_904_000)
+})
+
+test('since 18 October 2559 salaries go on to the extended ceilings', (t) => {
+  t.is(salaryCeiling('วิชาการ', 'ชำนาญการ', '2016-10-17'), 4_360_000)
+  t.is(salaryCeiling('วิชาการ', 'ชำนาญการ', '2016-10-18'), 5_839_000)
+  t.deepEqual(
+    positionTypes.map((type) => levelsOf[type].map((level) => Number(salaryCeiling(type, level, '2027-01-15')) / 100)),
+    [
+      [76_800, 76_800],
+      [70_360, 74_320],
+      [43_600, 58_390, 69_040, 74_320, 76_800],
+      [38_750, 54_820, 69_040, 74_320],
+    ],
+  )
 })

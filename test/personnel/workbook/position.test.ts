@@ -140,8 +140,8 @@ test('pay that cannot be one is refused', (t) => {
 })
 
 test('pay above the ceiling of the level is taken over with a warning, pay at it without', (t) => {
-  t.deepEqual(readSheetOf({เงินเดือน: '43,600'}).warnings, [])
-  const {rows, warnings} = readSheetOf({เงินเดือน: '43,600.01'})
+  t.deepEqual(readSheetOf({เงินเดือน: '58,390'}).warnings, [])
+  const {rows, warnings} = readSheetOf({เงินเดือน: '58,390.01'})
   t.is(rows.length, 1)
   t.like(warnings, [{row: 2, column: 'เงินเดือน', problem: {key: 'workbook.salary.aboveCeiling'}}])
   t.deepEqual(readSheetOf({ประเภทบุคลากร: 'ลูกจ้างประจำ', ประเภทตำแหน่ง: null, ระดับ: null, เงินเดือน: '99,999'}).warnings, [])
