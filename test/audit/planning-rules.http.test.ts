@@ -109,7 +109,7 @@ test('an auditor trains forty hours by the end of the fiscal year, and acknowled
   const self = `/audit/auditors/${auditor.caller.actor.officialId}`
   await runJobs(parts)
   t.like(await told(auditor, self, /อบรม/), {outcome: 'due'})
-  t.regex((await told(auditor, self, /อบรม/)).said, /0 จาก 40 ชั่วโมง ต้องฝึกอบรมให้ครบภายใน 30 กันยายน/)
+  t.regex((await told(auditor, self, /อบรม/)).said, /0 ชั่วโมง จากเป้าหมายของหน่วยงาน 40 ชั่วโมง ยังมีเวลาถึง 30 กันยายน/)
   await send(t, auditor, `${self}/trainings`, {topic: 'มาตรฐาน', heldOn: '29 ก.ย. 2570', hours: '40'})
   await isBreached(t, auditor, self, /จรรยาบรรณ/, /ยังไม่ได้รับทราบจรรยาบรรณ/)
   await send(t, auditor, `${self}/acknowledgement`)
