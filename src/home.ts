@@ -21,9 +21,10 @@ export const home: Slice = {
 async function showHome(ctx: Ctx, all: Parts): Promise<void> {
   const parts = {...all, db: gathered(all.db)}
   const {lang, caller} = ctx.state
-  const [tiles, tasks, office, roles, agency] = await Promise.all([
+  const [tiles, tasks, panels, office, roles, agency] = await Promise.all([
     fromSlices(ctx, parts, (slice) => slice.tiles?.(parts, caller)),
     fromSlices(ctx, parts, (slice) => slice.tasks?.(parts, caller)),
+    fromSlices(ctx, parts, (slice) => slice.firstPage?.(parts, caller, lang)),
     readSetting(parts.db, 'office.name', parts.clock.today()),
     rolesOf(parts, caller.actor, lang),
     parts.slices.find((slice) => slice.agencyOf)?.agencyOf?.(parts, caller),
@@ -34,7 +35,7 @@ async function showHome(ctx: Ctx, all: Parts): Promise<void> {
     {...found, office: agency ?? office, roles, entries, name: caller.actor.name, today: parts.clock.today(), lang},
     wordsFor(ctx),
   )
-  show(ctx, parts, 'home', model)
+  show(ctx, parts, 'home', {...model, panels: panels.all})
 }
 
 /** When one slice fails, the page still shows what the others have, and says that something is missing. */

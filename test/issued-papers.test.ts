@@ -25,6 +25,8 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'performance-agreement': ['hr-head', (id) => `/agreements/${id}/print`],
   'appraisal-announcement': ['hr-head', (id) => `/appraisal/rounds/${id}/print`],
   'appraisal-honours': ['hr-head', (id) => `/appraisal/rounds/${id}/honours/print`],
+  'duty-evidence': ['hr-head', (id) => `/duties/evidence/${id}`],
+  'duty-year': ['hr-head', (id) => `/duties/years/${id}/print`],
 }
 
 /** These name nobody whose record could change, and are read in the tests of consumers and permissions. */

@@ -1,4 +1,4 @@
-import {canSome} from '../platform/access/ability.ts'
+import {type Ability, can, canSome} from '../platform/access/ability.ts'
 import {type Role, roles} from '../platform/access/actor.ts'
 import {visible} from '../platform/access/visible.ts'
 import type {Reader} from '../platform/db/database.ts'
@@ -98,3 +98,12 @@ export const itemsOf = (db: Reader, dutyId: string) =>
 /** Also what was withdrawn. */
 export const evidenceOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
   db.selectFrom('dutyEvidence').selectAll().where(by, '=', id).orderBy('id').execute()
+
+export const evidenceById = (db: Reader, id: string) =>
+  db.selectFrom('dutyEvidence').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** The province whose duties this ability reads. */
+export async function provinceFor(db: Reader, ability: Ability): Promise<string | undefined> {
+  const provinces = await db.selectFrom('unit').select('provinceId').distinct().orderBy('provinceId').execute()
+  return provinces.map(({provinceId}) => provinceId).find((unitId) => can(ability, 'read', dutySubject, {unitId}))
+}

@@ -1,3 +1,23 @@
 import type {DefinePages} from '../platform/slice.ts'
+import {calendarRoutes} from './calendar/calendar.routes.ts'
+import {evidenceRoutes} from './evidence/evidence.routes.ts'
+import {itemRoutes} from './item/item.routes.ts'
+import {itemFormRoutes} from './item/item-form.routes.ts'
+import {overviewRoutes} from './overview.routes.ts'
+import {yearRoutes} from './year/year.routes.ts'
+import {yearFormRoutes} from './year/year-form.routes.ts'
 
-export const routes: DefinePages = (_router, _parts) => {}
+export const routes: DefinePages = (router, parts) => {
+  overviewRoutes(router, parts)
+  calendarRoutes(router, parts)
+  yearFormRoutes(router, parts)
+  yearRoutes(router, parts)
+  itemFormRoutes(router, parts)
+  itemRoutes(router, parts)
+  evidenceRoutes(router, parts)
+  // ethics
+
+  // openness
+
+  // PMQA
+}

@@ -1,0 +1,49 @@
+import type {Ctx} from '../../platform/http/context.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
+import {dutyName} from '../duty.store.ts'
+import {dutyAddress, itemAddress} from '../duty.ts'
+import {dueBetween, type Standing} from '../item/standing.store.ts'
+import {isLate} from '../item/standing.ts'
+import {askedYear, calendarAddress, dutyTabs, yearsBeside} from '../tabs.ts'
+import {monthsOf} from './calendar.ts'
+
+export function calendarRoutes(router: Routes, parts: Parts): void {
+  router.get(calendarAddress, (ctx) => showCalendar(ctx as Ctx, parts))
+}
+
+/** More items of one duty on one day stand as one line, for who may open their year. */
+const mostApart = 3
+
+async function showCalendar(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), parts.clock.today()]
+  const [year, tabs] = [askedYear(ctx, today), dutyTabs(caller.ability, calendarAddress, t)]
+  const due = await dueBetween(parts.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
+  const toneOf = (some: Standing[]) =>
+    some.some((item) => isLate(item, today)) ? 'attention' : some.some(({state}) => state === 'open') ? 'info' : 'good'
+  const lines = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
+    .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))
+    .map((some) => {
+      const [item] = some as [Standing]
+      const open = some.filter(({state}) => state === 'open').length
+      return {
+        dueOn: item.dueOn,
+        label: some.length > 1 ? t('duty.itemsDue', {count: some.length}) : `${item.code} ${item.title}`,
+        note: t(open > 0 ? 'duty.dueOpen' : 'duty.dueSettled', {day: item.dueOn, duty: dutyName(item, t), open}),
+        href: some.length > 1 ? dutyAddress(item.dutyId) : itemAddress(item.id),
+        tone: toneOf(some),
+      }
+    })
+  show(ctx, parts, 'duties/calendar', {
+    title: t('duty.calendarOf', {year}),
+    crumbs: [{label: t('duty.calendar'), href: null}],
+    year,
+    tabs,
+    years: yearsBeside(calendarAddress, year),
+    months: monthsOf(year, today, lang).map((each) => ({
+      ...each,
+      due: lines.filter(({dueOn}) => dueOn.startsWith(each.month)),
+    })),
+  })
+}

@@ -1,0 +1,54 @@
+// A form at the address of an item.
+import type {Ctx} from '../../platform/http/context.ts'
+import type {FieldDefinition, FormValues} from '../../platform/http/form.ts'
+import {formPage} from '../../platform/http/form-page.ts'
+import {callerOf, type FormRoute} from '../../platform/http/form-route.ts'
+import {show} from '../../platform/http/page.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {inWork, type Work} from '../../platform/work.ts'
+import {itemAddress} from '../duty.ts'
+import {openedItem} from '../year/opened.ts'
+
+export type Opened = Awaited<ReturnType<typeof openedItem>>
+
+type ItemForm = {
+  /** The end of its address, and the name of its words. */
+  name: string
+  below?: string
+  by: 'answer' | 'keep'
+  form(opened: Opened): Promise<{fields: FieldDefinition[]; values?: FormValues}>
+  act(work: Work, opened: Opened, ctx: Ctx): Promise<unknown>
+}
+
+export const itemForm = (parts: Parts, {name, below = '', by, form, act}: ItemForm): FormRoute => ({
+  path: `${itemAddress(':id')}/${name}${below}`,
+  async show(ctx, given) {
+    const opened = await openedItem(ctx, parts, by)
+    const [{item, t, above}, {fields, values}] = [opened, await form(opened)]
+    const place = {
+      title: t(`dutyItem.way.${name}`),
+      above,
+      lead: `${item.code} ${item.title}`,
+      verb: t('dutyItem.save'),
+      action: ctx.path,
+      back: itemAddress(item.id),
+      version: item.version,
+    }
+    show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  },
+  async submit(ctx) {
+    const opened = await openedItem(ctx, parts, by)
+    const location = await inWork(parts, callerOf(ctx), async (work) => {
+      await act(work, opened, ctx)
+      return itemAddress(opened.item.id)
+    })
+    return {location, said: {key: 'dutyItem.said'}}
+  },
+})
+
+export const reasonField: FieldDefinition = {
+  name: 'reason',
+  kind: 'textarea',
+  label: 'dutyItem.field.reason',
+  max: 2000,
+}

@@ -1,0 +1,24 @@
+// Items wait for their owners; those that are late or have none, for who keeps the year.
+import {canSome} from '../platform/access/ability.ts'
+import type {Parts, Task, Tile} from '../platform/slice.ts'
+import type {Caller} from '../platform/work.ts'
+import {itemAddress, itemSubject} from './duty.ts'
+import {lagging, openItemsOf} from './item/standing.store.ts'
+import {lateAddress} from './tabs.ts'
+
+export async function itemTasks({db}: Parts, {actor}: Caller): Promise<Task[]> {
+  return (actor.accountId ? await openItemsOf(db, actor.accountId) : []).map(
+    ({id, code, title, kind, fiscalYear, dueOn}) => ({
+      label: {key: 'dutyItem.task', values: {code, title}},
+      about: {key: 'dutyItem.taskOf', values: {kind, year: fiscalYear}},
+      href: itemAddress(id),
+      dueOn,
+    }),
+  )
+}
+
+export async function laggingTiles({db, clock}: Parts, {ability}: Caller): Promise<Tile[]> {
+  if (!canSome(ability, 'keep', itemSubject)) return []
+  const {length: count} = await lagging(db, ability, 'keep', clock.today())
+  return count > 0 ? [{label: {key: 'duty.tile'}, count, href: lateAddress, tone: 'due'}] : []
+}

@@ -1,0 +1,48 @@
+// The year or item of an address, as far as the reader may see it.
+import {type Ability, can} from '../../platform/access/ability.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {wordsFor} from '../../platform/http/page.ts'
+import {forbidden, notFound} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {duties, dutyById, dutyName, items} from '../duty.store.ts'
+import {type DutyTable, dutiesAddress, dutyAddress, dutySubject, itemAddress, itemSubject} from '../duty.ts'
+import type {Reading, Section} from '../work-of-kind.ts'
+
+type Action = 'read' | 'answer' | 'keep'
+
+function reading(ctx: Ctx, parts: Parts, duty: DutyTable, allows: (action: Action) => boolean, action: Action) {
+  if (!allows(action)) throw forbidden()
+  const {caller, lang} = ctx.state
+  const may = {keep: !duty.closedOn && allows('keep'), answer: !duty.closedOn && allows('answer')}
+  const [t, seesYear] = [wordsFor(ctx), can(caller.ability, 'read', dutySubject, duty)]
+  const above = [
+    {label: t('duty.many'), href: `${dutiesAddress}?year=${duty.fiscalYear}`},
+    {label: dutyName(duty, t), href: dutyAddress(duty.id)},
+  ]
+  return {...({parts, caller, duty, may, lang, t} satisfies Reading), above: seesYear ? above : []}
+}
+
+const allowing = (ability: Ability, subject: string, row: object) => (action: Action) =>
+  can(ability, action, subject, row)
+
+/** `above`: the crumbs of a page below it. @throws Refusal not-found; forbidden */
+export async function openedYear(ctx: Ctx, parts: Parts, action: Action = 'read') {
+  const {ability} = ctx.state.caller
+  const duty = await duties.one(parts.db, ability, String(ctx.params.id))
+  if (!duty) throw notFound()
+  return reading(ctx, parts, duty, allowing(ability, dutySubject, duty), action)
+}
+
+export async function openedItem(ctx: Ctx, parts: Parts, action: Action = 'read') {
+  const {ability} = ctx.state.caller
+  const item = await items.one(parts.db, ability, String(ctx.params.id))
+  if (!item) throw notFound()
+  const read = reading(ctx, parts, await dutyById(parts.db, item.dutyId), allowing(ability, itemSubject, item), action)
+  return {...read, item, above: [...read.above, {label: item.code, href: itemAddress(item.id)}]}
+}
+
+export const sectionsOf = ({main = [], aside = [], ways = []}: Section = {}, own: Section['ways'] = []) => ({
+  sections: {main, aside},
+  next: [...ways, ...own].filter(({next}) => next),
+  otherWays: [...ways, ...own].filter(({next}) => !next),
+})

@@ -1,0 +1,84 @@
+import {can} from '../../platform/access/ability.ts'
+import {showIssued} from '../../platform/documents/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {show} from '../../platform/http/page.ts'
+import {panelsOf} from '../../platform/panels.ts'
+import {type Message, Refusal} from '../../platform/refusal.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {timelineFor} from '../../platform/trail/index.ts'
+import {dutyName} from '../duty.store.ts'
+import {type DutyTable, dutyAddress, dutySubject} from '../duty.ts'
+import {standingOfYear} from '../item/standing.store.ts'
+import {itemRows, tally} from '../item/standing.ts'
+import {listFor} from '../list/list.ts'
+import {works} from '../works.ts'
+import {openedYear, sectionsOf} from './opened.ts'
+import {yearPaper} from './year.paper.ts'
+
+export function yearRoutes(router: Routes, parts: Parts): void {
+  router.get(dutyAddress(':id'), (ctx) => showYear(ctx as Ctx, parts))
+  router.get(`${dutyAddress(':id')}/print`, async (ctx) => {
+    const {duty} = await openedYear(ctx as Ctx, parts)
+    await showIssued(ctx as Ctx, parts, yearPaper, duty.id, {drafting: !duty.closedOn})
+  })
+}
+
+/** Whether the file of its list says something else by now, or what is wrong with that file. */
+function newsOfList(parts: Parts, {kind, fiscalYear, listHash}: DutyTable): {changed: boolean; wrong: Message | null} {
+  try {
+    return {changed: listFor(parts, kind, fiscalYear).head.listHash !== listHash, wrong: null}
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    return {changed: false, wrong: error.told}
+  }
+}
+
+async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
+  const reading = await openedYear(ctx, parts)
+  const {duty, caller, may, lang, t, above} = reading
+  const [{id, kind, fiscalYear, closedOn}, today] = [duty, parts.clock.today()]
+  const [all, section, panels, history] = await Promise.all([
+    standingOfYear(parts.db, id),
+    works[kind]?.year?.(reading),
+    panelsOf(parts, caller, {subject: dutySubject, id}, lang),
+    timelineFor(parts, caller, dutySubject, id, lang, 5),
+  ])
+  const counts = tally(all, today)
+  const {changed, wrong} = may.keep ? newsOfList(parts, duty) : {changed: false, wrong: null}
+  const way = (shown: boolean, name: string, next = false) =>
+    shown ? [{name, label: t(`duty.way.${name}`), href: `${dutyAddress(id)}/${name}`, next}] : []
+  const ways = [
+    ...way(changed, 'list', true),
+    ...way(may.keep, 'owners', counts.orphans > 0),
+    ...way(may.keep, 'item'),
+    ...way(may.keep, 'closing', counts.settled === counts.all),
+    ...way(closedOn !== null && can(caller.ability, 'keep', dutySubject, duty), 'reopening'),
+    ...way(true, 'print'),
+  ]
+  const fact = (name: string, value: string, note: string | null = null) => ({
+    label: t(`duty.field.${name}`),
+    value,
+    href: null,
+    note,
+  })
+  show(ctx, parts, 'duties/year', {
+    ...{id, kind, fiscalYear, closedOn, counts, panels},
+    title: dutyName(duty, t),
+    crumbs: [...above.slice(0, 1), {label: dutyName(duty, t), href: null}],
+    badge: {tone: closedOn ? 'good' : 'info', label: t(closedOn ? 'duty.closed' : 'duty.open')},
+    lead: t(closedOn ? 'duty.closedLead' : 'duty.tally', {...counts, day: closedOn ?? ''}),
+    notice: wrong && {tone: 'attention', title: null, text: t(wrong.key, wrong.values), items: []},
+    ...sectionsOf(section, ways),
+    head: Object.fromEntries(
+      ['title', 'owner', 'dueOn', 'evidence', 'state'].map((name) => [name, t(`dutyItem.field.${name}`)]),
+    ),
+    items: itemRows(all, today, t),
+    facts: [
+      fact('listYear', String(duty.listYear), duty.listYear < fiscalYear ? t('duty.olderList') : null),
+      fact('listSource', duty.listSource),
+      fact('listCertainty', t(`duty.listCertainty.${duty.listCertainty}`)),
+    ],
+    history: history.events,
+    allHistory: history.all,
+  })
+}

@@ -1,0 +1,48 @@
+import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import type {ExecutionContext} from 'ava'
+import {itemsOf} from '../../src/duties/duty.store.ts'
+import {type DutyKind, dutyAddress, itemAddress} from '../../src/duties/duty.ts'
+import {openDuty} from '../../src/duties/year/year.actions.ts'
+import type {Role} from '../../src/platform/access/actor.ts'
+import {inWork, type Work} from '../../src/platform/work.ts'
+import {serve, testParts} from './app.ts'
+import {consoleCaller} from './console.ts'
+import {person} from './people.ts'
+import {seededUnits} from './units.ts'
+
+/** A province with HR, the head of an agency, and a folder for lists of its own. */
+export async function dutyOffice(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const dataDir = mkdtempSync(join(tmpdir(), 'mukda-duties-'))
+  t.teardown(() => rmSync(dataDir, {recursive: true}))
+  parts.config = {...parts.config, dataDir}
+  const {named} = await seededUnits(parts)
+  const [province, agency] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
+  const nobody = await serve(t, parts)
+  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(parts, await consoleCaller(parts), act)
+  async function as(role: Role, unitId = province) {
+    const who = await person(parts, {roles: [role], unitId})
+    return Object.assign(nobody.as(who.cookie), who)
+  }
+
+  function list(kind: DutyKind, year: number, items: object[] | string) {
+    mkdirSync(join(dataDir, 'duties', kind), {recursive: true})
+    const text = typeof items === 'string' ? items : JSON.stringify({source: 'คู่มือ', certainty: 'confirmed', items})
+    writeFileSync(join(dataDir, 'duties', kind, `${year}.json`), text)
+  }
+
+  /** Opens a year without its form. */
+  async function year(kind: DutyKind, fiscalYear = 2570, copy = false) {
+    const id = await bySystem((work) => openDuty(work, parts, {unitId: province, kind, fiscalYear, copy}))
+    async function item(code: string) {
+      const row = (await itemsOf(parts.db, id)).find((each) => each.code === code)
+      if (!row) throw new Error(`no item ${code}`)
+      return {...row, address: itemAddress(row.id)}
+    }
+    return {id, address: dutyAddress(id), item}
+  }
+  const [hr, head] = [await as('hr-officer'), await as('unit-head', agency)]
+  return {parts, named, province, agency, nobody, bySystem, as, hr, head, list, year}
+}
