@@ -87,6 +87,7 @@ export const audit: Slice = {
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   tasks: later(async () => (await import('./tiles.ts')).tasks),
   panels: later(async () => (await import('./panels.ts')).panels),
+  live: {'audit-results': later(async () => (await import('./annual-report/live.ts')).auditResults)},
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
   jobs: {

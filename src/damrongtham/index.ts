@@ -52,6 +52,7 @@ export const damrongtham: Slice = {
       : link.linkPanels(parts, caller, of, lang),
   judged: [...counter.judged, link.judgedLink, judgedMatters],
   offers: {[matterSubject]: offeredMatters, ...counter.offers},
+  live: {'complaint-times': later(async () => (await import('./report/live.ts')).complaintTimes)},
   ties: handedOverTies,
   abilities: handedOverAbilities,
   tiles: link.linkTiles,

@@ -68,6 +68,11 @@ export const integrity: Slice = {
     'integrity.guard': later(async () => (await import('./docket/watch/watch.ts')).guardAll),
     'integrity.follow-members': later(async () => (await import('./inquiry/follow.job.ts')).followNightly),
   },
+  live: {
+    'complaint-procedure': later(async () => (await import('./statistics/live.ts')).complaintProcedure),
+    'complaint-channel': later(async () => (await import('./statistics/live.ts')).complaintChannel),
+    'complaint-statistics': later(async () => (await import('./statistics/live.ts')).complaintStatistics),
+  },
   papers: {[disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep},
   panels: async (parts, caller, of, lang) =>
     of.subject === 'AgendaItem'

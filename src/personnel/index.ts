@@ -120,6 +120,11 @@ export const personnel: Slice = {
   judged: [judgedOfficial, judgedAppointment, judgedResignation],
   sends: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   papers: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},
+  live: {
+    'structure': later(async () => (await import('./live/live.ts')).structure),
+    'hr-plan': later(async () => (await import('./live/live.ts')).hrPlan),
+    'hr-report': later(async () => (await import('./live/live.ts')).hrReport),
+  },
   offers: {Order: offeredOrders},
   demo: async (parts) => (await import('./demo.ts')).demo(parts),
   tiles: later(async () => (await import('./tiles.ts')).tiles),

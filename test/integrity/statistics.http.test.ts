@@ -3,6 +3,7 @@ import type {Entry} from '../../src/integrity/docket/docket.actions.ts'
 import {wordType} from '../../src/platform/documents/index.ts'
 import {type Client, serve} from '../support/app.ts'
 import {docketOffice} from '../support/dockets.ts'
+import {linesOf} from '../support/live.ts'
 import {countQueries} from '../support/queries.ts'
 import {parseSheet} from '../support/sheet.ts'
 
@@ -127,6 +128,22 @@ test('internal audit gets ended years as they stood on their last day, without s
     [(await auditor.get(`${at}/print?year=2570`)).status, (await auditor.get(`${at}/ministry.xlsx`)).status],
     [404, 404],
   )
+})
+
+test('the live page has the figures of the public edition and no others', async (t) => {
+  const office = await year(t)
+  const {head, auditor, came} = office
+  for (const _ of 'abcdef') await came('2026-03-09')
+  const live = (await linesOf(office, 'complaint-statistics', 2569)) ?? []
+  t.deepEqual(
+    live.filter((line) => line.includes('|')).map((line) => line.replaceAll(' |', '')),
+    (await tablesFor(auditor, 'report=ita')).corruption,
+  )
+  t.true(live.includes('รวม | 9 | * | *'))
+  await came('2026-03-10', {}, [head])
+  t.deepEqual(await linesOf(office, 'complaint-statistics', 2569), live, 'the head of HR would find his own docket')
+  t.is(await linesOf(office, 'complaint-statistics', 2570), null, 'a year that has not ended')
+  t.true((await linesOf(office, 'complaint-statistics', 2566))?.includes('รวม | ไม่มี | ไม่มี | ไม่มี'))
 })
 
 test("the ministry's workbook has a row for each accused of the reader's cases, and each trail tells of it", async (t) => {

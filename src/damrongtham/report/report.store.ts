@@ -73,3 +73,14 @@ export async function countByAgency(db: Reader, ability: Ability, {from, until}:
     .execute()
   return counted(rows)
 }
+
+/** The matters of a province that were ended in a period, for nobody in particular. */
+export const endedIn = (db: Reader, provinceId: string, {from, until}: Period) =>
+  db
+    .selectFrom('matter')
+    .select(['nature', 'receivedOn', 'toldOn', 'closedOn'])
+    .where('unitId', '=', provinceId)
+    .where('state', '=', 'closed')
+    .where('closedOn', '>=', from)
+    .where('closedOn', '<=', until)
+    .execute()

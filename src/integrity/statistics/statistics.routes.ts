@@ -8,14 +8,13 @@ import {readSetting} from '../../platform/settings/index.ts'
 import {type WrittenCell, workbookPieces} from '../../platform/sheets/write-workbook.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {endOfTime} from '../../platform/thai/day.ts'
-import {fiscalYearEnd, fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
+import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {inWork} from '../../platform/work.ts'
 import {docketsFor} from '../docket/access.store.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
 import {ministrySheet} from './ministry.ts'
-import {withoutSmall} from './small-numbers.ts'
 import {
   type Asked,
   addressOf,
@@ -28,7 +27,7 @@ import {
   tablesOf,
   titleOf,
 } from './statistics.page.ts'
-import {commonDockets, readYear} from './statistics.store.ts'
+import {publicFigures, readYear} from './statistics.store.ts'
 import {countsOwn, figuresOf, mayCount, statisticsAddress} from './statistics.ts'
 
 export function statisticsRoutes(router: Routes, parts: Parts): void {
@@ -54,18 +53,12 @@ function askedIn(ctx: Ctx, {clock}: Parts) {
   return {asked, editions, years: [...years]}
 }
 
-/** Others get only a year that has ended, as it stood on its last day: two days' figures would differ by one docket. */
 async function readFigures(ctx: Ctx, {db, clock}: Parts, asked: Asked): Promise<Read> {
   const [{ability}, today, {year}] = [ctx.state.caller, clock.today(), asked]
+  if (asked.edition === 'public') return {...asked, ...(await publicFigures(db, {ability}, year, today))}
   const least = await readSetting(db, 'integrity.smallestShown', today)
-  if (asked.edition === 'own') {
-    const read = await readYear(db, docketsFor(db, ability), year, endOfTime)
-    return {...asked, least, until: today, figures: figuresOf(read, year, today)}
-  }
-  const until = fiscalYearEnd(year)
-  if (until >= today) return {...asked, least, until, figures: null}
-  const read = await readYear(db, (await commonDockets(db, ability, today)).dockets, year, until)
-  return {...asked, least, until, figures: withoutSmall(figuresOf(read, year, until), least)}
+  const read = await readYear(db, docketsFor(db, ability), year, endOfTime)
+  return {...asked, least, until: today, figures: figuresOf(read, year, today)}
 }
 
 async function showStatistics(ctx: Ctx, parts: Parts): Promise<void> {

@@ -3,20 +3,26 @@ import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {holders} from '../../platform/identity/index.ts'
+import {readSetting} from '../../platform/settings/index.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
 import {type docketsFor, notBarred} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
 import {watchersOn} from '../docket/guard.store.ts'
+import {withoutSmall} from './small-numbers.ts'
+import {figuresOf} from './statistics.ts'
 
 type Dockets = ReturnType<typeof docketsFor>
+
+/** For a reader, or for the public of a province. */
+type Counting = {ability: Ability} | {provinceId: string}
 
 /**
  * The dockets behind figures that leave the office. They are the same for every reader: one that is closed to anybody
  * who has figures of his own is left out, or he would find it as the difference.
  */
-export async function commonDockets(db: Reader, ability: Ability, today: Day): Promise<{dockets: Dockets}> {
+async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{dockets: Dockets}> {
   const watchers = await watchersOn(db, today)
   const counting = db
     .selectFrom('account')
@@ -38,11 +44,18 @@ export async function commonDockets(db: Reader, ability: Ability, today: Day): P
     )
   const dockets = db
     .selectFrom('docket')
-    .where(visible(ability, 'count', docketSubject, 'docket'))
-    .where(notBarred(ability))
     .where('docket.id', 'not in', closed)
   // a query cannot be the value of a promise
-  return {dockets}
+  if ('provinceId' in of) return {dockets: dockets.where('docket.unitId', '=', of.provinceId)}
+  return {dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarred(of.ability))}
+}
+
+/** Others get only a year that has ended, as it stood on its last day: two days' figures would differ by one docket. */
+export async function publicFigures(db: Reader, of: Counting, year: number, today: Day) {
+  const [least, until] = [await readSetting(db, 'integrity.smallestShown', today), fiscalYearEnd(year)]
+  if (until >= today) return {least, until, figures: null}
+  const read = await readYear(db, (await commonDockets(db, of, today)).dockets, year, until)
+  return {least, until, figures: withoutSmall(figuresOf(read, year, until), least)}
 }
 
 /** Those that came in a year, with the steps taken until a day. One that was joined to another counts with that. */

@@ -1,0 +1,16 @@
+import {livePagesOf} from '../../src/platform/live-page.ts'
+import {translator} from '../../src/platform/messages/index.ts'
+import type {Parts} from '../../src/platform/slice.ts'
+
+/** A live page as its lines: headings, texts, and each row of a table. Null where it has nothing to tell. */
+export async function linesOf(of: {parts: Parts; province: string}, name: string, fiscalYear: number) {
+  const {parts, province: provinceId} = of
+  const page = livePagesOf(parts).get(name)
+  if (!page) throw new Error(`no live page ${name}`)
+  const blocks = await page({parts, db: parts.db, provinceId, fiscalYear, on: parts.clock.today(), t: translator('th')})
+  return (
+    blocks?.flatMap(({heading = [], text = [], table}) =>
+      [heading, text, table?.rows.map((row) => row.join(' | ')) ?? []].flat(),
+    ) ?? null
+  )
+}
