@@ -1,8 +1,35 @@
 // Personnel development: needs, plans, courses, and the lists for royal decorations.
+import {canSome} from '../platform/access/ability.ts'
+import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
+import {courses, participants} from './course/course.ts'
+import {followJob, plans} from './plan/plan.ts'
+import {developmentAddress, yearSubject, years} from './year/year.ts'
 
 export const development: Slice = {
   name: 'development',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
-  records: {},
+  records: {...years.record, ...courses.record, ...participants.record, ...plans.record},
+  nav: [
+    {
+      label: 'development.nav',
+      href: developmentAddress,
+      icon: 'chart',
+      seldom: () => true,
+      shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', yearSubject),
+    },
+  ],
+  tasks: later(async () => (await import('./tasks.ts')).developmentTasks),
+  panels: async (parts, caller, of, lang) =>
+    ['Duty', 'AppraisalResult'].includes(of.subject)
+      ? (await import('./panels.ts')).panels(parts, caller, of, lang)
+      : [],
+  live: {
+    'development-plan': later(async () => (await import('./year/year.live.ts')).planPage),
+    'development-report': later(async () => (await import('./year/year.live.ts')).reportPage),
+  },
+  jobs: {[followJob]: later(async () => (await import('./plan/superior.actions.ts')).followSuperiors)},
+  async demo(parts) {
+    await (await import('./demo.ts')).developmentDemo(parts)
+  },
 }

@@ -16,6 +16,8 @@ import {judgedAppraisal} from './calibration/judged/index.ts'
 import {indicatorsAddress} from './indicator/result.ts'
 import {appraisalsAddress, roundMatter, roundSubject} from './round/round.ts'
 
+export {gapsIn, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
+
 export const performance: Slice = {
   name: 'performance',
   abilities(define) {

@@ -68,6 +68,7 @@ export const importOfficials = later(async () => (await import('./import/import-
 export const recordAppraisalResults = later(
   async () => (await import('./entry/appraisal-result.actions.ts')).recordAppraisalResults,
 )
+export const recordTraining = later(async () => (await import('./entry/training-result.actions.ts')).recordTraining)
 export const readUnits = async (bytes: Uint8Array) => (await import('./unit/unit-table.ts')).readUnits(bytes)
 export const importUnits = later(async () => (await import('./unit/unit-seed.actions.ts')).importUnits)
 export const seedUnits = later(async () => (await import('./unit/unit-seed.actions.ts')).seedUnits)

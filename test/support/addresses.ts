@@ -228,7 +228,7 @@ export const addresses: Record<string, May> = {
   ...centreAddresses,
   ...dutyAddresses,
   ...giftAddresses,
-  ...developmentAddresses,
+  ...developmentAddresses(officials),
   ...liaisonAddresses,
   ...controlAddresses,
   ...privacyAddresses,

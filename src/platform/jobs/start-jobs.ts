@@ -16,6 +16,7 @@ export const nightly = [
   'personnel.apply-orders',
   'committee.follow-seats',
   'performance.follow-officials',
+  'development.follow-superiors',
   'integrity.guard',
   'integrity.follow-members',
   'damrongtham.remind',

@@ -19,6 +19,12 @@ export const knownSettings = {
   'office.closesAt': {kind: 'time', default: '16:30'},
   'report.open': {kind: 'switch', default: 'off'},
   ...centreSettings,
+  // aims that slides on individual plans give, not read in the law (DV-02)
+  'development.daysPerPerson': {kind: 'number', default: 10, min: 1, max: 60},
+  'development.budgetPercent': {kind: 'number', default: 3, min: 1, max: 20},
+  // no law sets these
+  'development.hoursPerDay': {kind: 'number', default: 6, min: 1, max: 12},
+  'development.gapBelow': {kind: 'number', default: 3, min: 1, max: 5},
   'files.megabytes': {kind: 'number', default: 25, min: 1, max: 60},
   'imports.keptDays': {kind: 'number', default: 30, min: 1, max: 365},
   'imports.movedRows': {kind: 'number', default: 50, min: 0, max: 100_000},

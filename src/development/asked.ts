@@ -1,0 +1,53 @@
+// What the forms and pages of development share.
+import {z} from 'zod'
+import {provinceUnit} from '../compliance/index.ts'
+import {can} from '../platform/access/ability.ts'
+import {problemAt} from '../platform/http/between-fields.ts'
+import type {Ctx} from '../platform/http/context.ts'
+import {queryOf} from '../platform/http/query.ts'
+import type {Lang, Translate} from '../platform/messages/index.ts'
+import {notFound} from '../platform/refusal.ts'
+import type {Parts} from '../platform/slice.ts'
+import {formatDay} from '../platform/thai/buddhist-date.ts'
+import type {Day} from '../platform/thai/day.ts'
+import {fiscalYearOf} from '../platform/thai/fiscal-year.ts'
+import {yearAddress, yearSubject} from './year/year.ts'
+
+export type Body = Ctx['state']['body']
+type Period = {startsOn: Day; endsOn: Day}
+
+export const version = z.coerce.number().int().catch(0)
+
+export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
+  startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []
+
+/** The province with the year of the address, or the present one. @throws Refusal not-found */
+export async function yearAsked(ctx: Ctx, {db, clock}: Parts, action = 'read') {
+  const unitId = await provinceUnit(db)
+  const {year = String(fiscalYearOf(clock.today()))} = queryOf(ctx)
+  if (!unitId || !/^2[56]\d\d$/.test(year) || !can(ctx.state.caller.ability, action, yearSubject, {unitId}))
+    throw notFound()
+  return {unitId, fiscalYear: Number(year)}
+}
+
+export const yearCrumbs = (year: number, t: Translate) => [
+  {label: t('development.title', {year}), href: yearAddress(year)},
+]
+
+export const yearTabs = (shown: number, page: string) =>
+  [shown - 1, shown, shown + 1].map((year) => ({
+    label: String(year),
+    href: yearAddress(year, page),
+    current: year === shown,
+  }))
+
+export const periodOf = ({startsOn, endsOn}: Period, lang: Lang): string =>
+  [...new Set([startsOn, endsOn])].map((day) => formatDay(day, lang, 'short')).join(' – ')
+
+export const typedPeriod = ({startsOn, endsOn}: Period) => ({
+  startsOn: formatDay(startsOn, 'th', 'numeric'),
+  endsOn: formatDay(endsOn, 'th', 'numeric'),
+})
+
+export const optionsOf = (values: readonly string[], words: string, t: Translate) =>
+  values.map((value) => ({value, label: t(`${words}.${value}`)}))

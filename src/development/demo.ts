@@ -1,0 +1,1 @@
+export async function developmentDemo(_parts: unknown): Promise<void> {}

@@ -1,0 +1,35 @@
+import test from 'ava'
+import type {Client} from '../support/app.ts'
+import {appraisedOffice, teamwork} from '../support/development.ts'
+import {houseFor} from './support.ts'
+import {fillIn, follow, press} from './typing.ts'
+
+const house = houseFor({seed: async () => undefined})
+
+test.serial('an official and his superior agree on a plan out of an appraisal', async (t) => {
+  const office = await appraisedOffice(t)
+  await office.tell()
+  const pageOf = ({cookie, url}: Client, width: number) =>
+    house().holding(cookie ?? '', {baseURL: url, viewport: {width, height: 800}})
+  const official = await pageOf(office.official.client, 375)
+  const head = await pageOf(office.head.client, 1280)
+
+  await official.goto(office.form)
+  await press(official, '/development/plans')
+  await official.getByRole('heading', {name: teamwork}).waitFor()
+  await official.getByRole('link', {name: 'ระบุวิธีการพัฒนา'}).click()
+  await fillIn(official, {way: 'ร่วมคณะทำงานปิดบัญชี', method: 'work', endsOn: '30/6/2570'})
+  await press(official, '/agreement')
+
+  await head.goto('/')
+  await head.getByRole('link', {name: 'เห็นชอบแผนพัฒนารายบุคคล'}).click()
+  await press(head, '/agreement')
+  t.regex(await head.locator('main').innerText(), /ตกลงกันแล้ว/)
+  await follow(head, '/follow-up')
+  await fillIn(head, {progress: 'done', result: 'ประสานงานได้ดีขึ้น', hours: '15'})
+
+  await official.reload()
+  t.regex(await official.locator('main').innerText(), /2\.5 วัน/)
+  await follow(official, '/print')
+  t.regex(await official.locator('main').innerText(), /ประสานงานได้ดีขึ้น[\s\S]*ผู้บังคับบัญชา\s+เห็นชอบเมื่อ/)
+})
