@@ -63,11 +63,12 @@ test('a plan is seen by its official, those above him and HR, and goes with him 
   t.deepEqual(await opens(colleague.client, otherHead.client, clerk, admin), [404])
   t.deepEqual((await read(colleague.client, `${development}/plans`)).items, [])
   t.is((await governor.get(`${plan}/activities/new`)).status, 403)
+  const {signers} = await read(hr, `${plan}/print`)
   await moved(parts, official.id, id(culture), '2027-04-05')
   await planJob(parts.db, {kind: followJob})
   await doJobs(t, parts)
   t.deepEqual([await opens(head.client), await opens(otherHead.client)], [[404], [200]])
-  t.regex((await hr.get(`${plan}/print`)).text, /สมศรี บัญชีดี/, 'who agreed stays on the paper')
+  t.deepEqual((await read(hr, `${plan}/print`)).signers, signers, 'who agreed stays on the paper')
 })
 
 test('a change asks both again, and nobody agrees to what he has not seen', async (t) => {
@@ -80,14 +81,13 @@ test('a change asks both again, and nobody agrees to what he has not seen', asyn
   await sendNow(t, official.client, first, activity)
   t.is((await head.client.post(`${plan}/agreement`, {version: String(version)})).status, 409)
   t.is((await hr.post(`${plan}/agreement`, {version: String(version + 1)})).status, 403)
-  const wrong = await official.client.postJson(first, {startsOn: '1/10/2570', endsOn: '1/5/2570', version: version + 1})
-  t.deepEqual(
-    wrong
-      .json()
-      .error.problems.map(({field}: never) => field)
-      .sort(),
-    ['endsOn', 'need', 'startsOn', 'way'],
-  )
+  const wrong = await official.client.post(first, {
+    startsOn: '1/10/2570',
+    endsOn: '1/5/2570',
+    version: `${version + 1}`,
+  })
+  const fields = [...wrong.text.matchAll(/href="#f-(\w+)"/g)].map(([, name]) => name)
+  t.deepEqual(fields, ['need', 'way', 'startsOn', 'endsOn'])
   await sendNow(t, hr, `${plan}/paper`, {signedOn: '4/4/2570'})
   t.is((await read(hr, plan)).status.label, 'ตกลงแล้ว')
 })
