@@ -1,4 +1,5 @@
 // The counts of a year: needs, courses, plans, and the hours in people's files.
+import type {Expression} from 'kysely'
 import {gapsIn, toldAppraisals, wishesIn} from '../../performance/index.ts'
 import {leftService} from '../../personnel/index.ts'
 import type {Ability} from '../../platform/access/ability.ts'
@@ -83,7 +84,7 @@ export async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
 }
 
 /** The hours of training in the files, and of other activities that were done, by official. */
-export async function hoursIn(db: Reader, fiscalYear: number, people: string[] | ReturnType<typeof unitsOf>) {
+export async function hoursIn(db: Reader, fiscalYear: number, people: string[] | Expression<{id: string}>) {
   const [trainings, activities] = await Promise.all([
     db
       .selectFrom('officialEntry')
