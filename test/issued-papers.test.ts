@@ -61,6 +61,7 @@ async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: strin
     forms.flatMap((some) => some.map(({name}) => name)).sort(),
     [
       ...Object.keys(places),
+      ...['breach-notice', 'breach-telling', 'data-request-answer'],
       'docket-paper',
       'petitioner-letter',
       'resolution-letter',

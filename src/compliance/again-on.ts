@@ -11,7 +11,7 @@ import type {Period, Standing} from '../platform/rules/periods.ts'
 import {readFacts} from '../platform/rules/read-facts.ts'
 import {conditionsOf, stepsOf, type Version} from '../platform/rules/rule.ts'
 import type {Facts, Subject, Value} from '../platform/rules/subject.ts'
-import {addDays, type Day, isDay} from '../platform/thai/day.ts'
+import {addDays, bangkokDay, type Day, isDay} from '../platform/thai/day.ts'
 import type {Calendar} from '../platform/thai/deadline.ts'
 
 /** For a result that must be worked out anew every day. */
@@ -42,8 +42,9 @@ export function standingOf(subject: Subject, given: Facts, asOf: Day, calendar: 
 export function nextEvent(subject: Subject, {given, asOf}: Recorded): Day | null {
   let first: Day | null = null
   for (const [name, fact] of Object.entries(subject.facts)) {
-    if (fact.type !== 'date' || fact.plan) continue
-    first = earlier(first, given[name], asOf)
+    const value = given[name]
+    if (fact.type === 'date' && !fact.plan) first = earlier(first, value, asOf)
+    if (fact.type === 'instant' && typeof value === 'string') first = earlier(first, bangkokDay(value), asOf)
   }
   return first
 }

@@ -40,6 +40,7 @@ export {postedOn} from './official/moment/moment.store.ts'
 export {officialAddress, personnelTypes, postName} from './official/official.ts'
 export {officialOf} from './official/official-batch.store.ts'
 export {type Called, officialsCalled, type Relative, relativesOf} from './official/official-records.store.ts'
+export {readableNationalId} from './official/official-row.ts'
 export {leftService} from './official/official-status.ts'
 export {isFoundNow} from './official/search/index.ts'
 export {directingRank, type Leg, legsBetween, type Tenure, tenureOf} from './official/tenure/index.ts'
@@ -58,6 +59,7 @@ export {type Successor, successorOf} from './unit/unit-successor.store.ts'
 export {unitsFor, unitWords} from './workbook/unit-words.ts'
 
 export const exportOfficials = later(async () => (await import('./official/list/list.export.ts')).exportOfficials)
+export const entryInWords = later(async () => (await import('./entry/entry-said.ts')).entryInWords)
 export const adoptNewKeys = later(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
 export const citeResolution = later(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
 export const planDiscipline = later(async () => (await import('./order/discipline/index.ts')).planDiscipline)
@@ -122,7 +124,7 @@ export const personnel: Slice = {
   sends: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   papers: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},
   live: {
-    'structure': later(async () => (await import('./live/live.ts')).structure),
+    structure: later(async () => (await import('./live/live.ts')).structure),
     'hr-plan': later(async () => (await import('./live/live.ts')).hrPlan),
     'hr-report': later(async () => (await import('./live/live.ts')).hrReport),
   },

@@ -1,7 +1,14 @@
 // Personal data: what is kept and why, for how long, requests of those concerned, and breaches.
-import {hasRole} from '../platform/access/actor.ts'
+import {canSome} from '../platform/access/ability.ts'
+import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
+import {activities} from './activity/activity.store.ts'
+import {breaches} from './breach/breach.store.ts'
+import {breachSubject} from './breach/breach.ts'
+import {judgedBreach, judgedRequest} from './judged.store.ts'
 import {privacyAddress} from './privacy.ts'
+import {requests} from './request/request.store.ts'
+import {ownWays} from './request/request.ts'
 
 export const privacy: Slice = {
   name: 'privacy',
@@ -10,8 +17,23 @@ export const privacy: Slice = {
       label: 'privacy.title',
       href: privacyAddress,
       icon: 'lock',
-      shows: (_ability, actor) => hasRole(actor, 'privacy-officer'),
+      seldom: (ability) => !canSome(ability, 'keep', 'ProcessingActivity'),
+      shows: (ability) => canSome(ability, 'know', breachSubject),
     },
   ],
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  records: {...activities.record, ...requests.record, ...breaches.record},
+  judged: [judgedRequest, judgedBreach],
+  tasks: later(async () => (await import('./my-work.ts')).privacyTasks),
+  panels: async (_parts, {actor}, {subject, id}) =>
+    subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownWays(id)}] : [],
+  live: {
+    'processing-record': later(async () => (await import('./live.store.ts')).processingRecord),
+    'privacy-report': later(async () => (await import('./live.store.ts')).privacyReport),
+  },
+  async sends() {
+    const {noticePaper, tellingPaper} = await import('./breach/breach.papers.ts')
+    return [(await import('./request/request.paper.ts')).answerPaper, noticePaper, tellingPaper]
+  },
+  demo: async (parts) => (await import('./demo.ts')).demo(parts),
 }

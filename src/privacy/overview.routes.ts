@@ -1,10 +1,15 @@
 import type {Ctx} from '../platform/http/context.ts'
 import {show, wordsFor} from '../platform/http/page.ts'
 import type {Parts, Routes} from '../platform/slice.ts'
+import {activityCard} from './activity/activity.routes.ts'
+import {breachCard} from './breach/breach.page.ts'
 import {type CardFor, privacyAddress} from './privacy.ts'
+import {requestCard} from './request/request.page.ts'
 
 const cards: CardFor[] = [
-  // what is kept, requests, breaches
+  breachCard,
+  requestCard,
+  activityCard,
 
   // how long it is kept
 ]

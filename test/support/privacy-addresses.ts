@@ -1,5 +1,47 @@
-import type {May} from './addresses.ts'
+import type {May, Who} from './addresses.ts'
+
+/** Whose account belongs to an official. */
+const officials: Who[] = [
+  'front-office',
+  'head-of-office',
+  'agency-clerk',
+  'chief-auditor',
+  'auditor',
+  'auditor-2',
+  'hr-head',
+  'hr-officer',
+  'secretary',
+  'unit-head',
+  'unit-contact',
+  'official',
+]
+const officer: May = ['privacy-officer']
+const keeps: May = ['privacy-officer', 'head-of-office']
+const asksOrAnswers: May = [...officials, 'privacy-officer']
+const knows: May = ['privacy-officer', 'head-of-office', 'governor', 'hr-head', 'admin']
+
+const page = (path: string, may: May) => ({[`GET /duties/privacy${path}`]: may})
+const form = (path: string, may: May) => ({...page(path, may), [`POST /duties/privacy${path}`]: may})
 
 export const privacyAddresses: Record<string, May> = {
-  'GET /duties/privacy': 'everybody',
+  ...page('', 'everybody'),
+  ...page('/activities', 'everybody'),
+  ...page('/activities/print', 'everybody'),
+  ...page('/activities/:key', 'everybody'),
+  ...form('/activities/new', officer),
+  ...form('/activities/:key/edit', officer),
+  ...page('/requests', asksOrAnswers),
+  ...form('/requests/own', officials),
+  ...form('/requests/new', keeps),
+  ...page('/requests/:id', asksOrAnswers),
+  ...form('/requests/:id/answer', ['privacy-officer', 'head-of-office', 'hr-head']),
+  ...page('/requests/:id/letter', asksOrAnswers),
+  ...page('/requests/:id/copy', officials),
+  ...page('/requests/:id/copy/zip', officials),
+  ...page('/breaches', knows),
+  ...form('/breaches/new', keeps),
+  ...page('/breaches/:id', knows),
+  ...page('/breaches/:id/papers/notice', knows),
+  ...page('/breaches/:id/papers/telling', knows),
+  ...form('/breaches/:id/:step', knows),
 }

@@ -32,7 +32,11 @@ const single: readonly FactType[] = ['date', 'int', 'number', 'flag', 'text']
 
 /** The operators by their names in a rule file. Days have been checked, so their text order is the order of time. */
 export const operators: Readonly<Record<string, Operator>> = {
-  known: {on: ['date', 'text'], against: () => 'flag', test: (actual, expected) => (actual !== null) === expected},
+  known: {
+    on: ['date', 'instant', 'text'],
+    against: () => 'flag',
+    test: (actual, expected) => (actual !== null) === expected,
+  },
   equal: {on: single, against: (type) => type, test: (actual, expected) => actual === expected},
   notEqual: {on: single, against: (type) => type, test: (actual, expected) => actual !== expected, denies: true},
   onOrBefore: days((actual, expected) => actual <= expected),

@@ -1,7 +1,7 @@
 // Reads the facts given about a subject: refuses impossible ones by name, and leaves out events that had not happened
 // yet.
 import type {Problem} from '../refusal.ts'
-import {type Day, isDay} from '../thai/day.ts'
+import {bangkokDay, type Day, isDay, isInstant} from '../thai/day.ts'
 import {nearest} from './catalogue-problem.ts'
 import {isObject} from './read-reference.ts'
 import {carried, type Fact, type Facts, mayBeNull, type Subject, type Value, valuesOf} from './subject.ts'
@@ -66,6 +66,7 @@ const problem = (field: string, key: string, values: Record<string, string | num
 function standing(fact: Fact, value: Value, asOf: Day): Value {
   if (value === undefined) return 'absent' in fact ? fact.absent : undefined
   if (fact.type === 'date') return value !== null && !fact.plan && (value as Day) > asOf ? null : value
+  if (fact.type === 'instant') return value !== null && bangkokDay(value as string) > asOf ? null : value
   return fact.type === 'text' && fact.none && typeof value === 'string' && value.trim() === '' ? null : value
 }
 
@@ -90,6 +91,7 @@ function dayProblem(name: string, value: unknown): Problem | null {
 }
 
 function isOfType(fact: Fact, value: unknown): boolean {
+  if (fact.type === 'instant') return typeof value === 'string' && isInstant(value)
   if (fact.type === 'flag') return typeof value === 'boolean'
   if (fact.type === 'number') return typeof value === 'number' && Number.isFinite(value)
   if (fact.type === 'int') return Number.isSafeInteger(value) && (value as number) >= 0

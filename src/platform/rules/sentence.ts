@@ -1,7 +1,7 @@
 // Writes a result as a sentence for people, with its days and numbers.
 import {type Lang, translator} from '../messages/index.ts'
-import {formatDay} from '../thai/buddhist-date.ts'
-import {daysBetween, isDay} from '../thai/day.ts'
+import {formatDay, formatInstant} from '../thai/buddhist-date.ts'
+import {daysBetween, isDay, isInstant} from '../thai/day.ts'
 import type {Leaf} from './condition.ts'
 import type {Evaluation, Reason} from './evaluation.ts'
 import type {ComparedSo, Rule, Sentence} from './rule.ts'
@@ -69,6 +69,7 @@ export function inWords(value: Known, lang: Lang, fact?: Fact): string {
   if (typeof value === 'number') return value.toLocaleString('en', {maximumFractionDigits: 20})
   if (typeof value !== 'string') return value.map((each) => inWords(each, lang, fact)).join(', ')
   if (isDay(value)) return formatDay(value, lang, 'long')
+  if (isInstant(value)) return formatInstant(value, lang)
   const key = fact?.valueKeys?.[value]
   return key ? say(key) : value
 }

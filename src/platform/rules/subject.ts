@@ -4,7 +4,7 @@ import type {Calendar} from '../thai/deadline.ts'
 /** The same words in both languages. */
 export type Words = {th: string; en: string}
 
-export type FactType = 'date' | 'int' | 'number' | 'flag' | 'text' | 'list'
+export type FactType = 'date' | 'instant' | 'int' | 'number' | 'flag' | 'text' | 'list'
 
 /**
  * A recorded value. Null means 'has not happened' for a date, and 'none' for a text that allows it. Days are
@@ -18,6 +18,8 @@ export type Facts = Record<string, Value>
 type Kind =
   /** `plan`: the day is a plan, so it counts although it lies ahead. Any other day in the future has not happened. */
   | {type: 'date'; plan?: true}
+  /** A moment with its time zone. It has not happened before its day in Bangkok; terms make days and hours of it. */
+  | {type: 'instant'}
   /** A count: never negative, nor higher than the count named by `atMost`. `absent`: as of a text. */
   | {type: 'int'; atMost?: string; absent?: number}
   | {type: 'number'}
@@ -70,7 +72,8 @@ export const factOf = (subject: Subject, name: string): Fact | undefined =>
   name === 'asOf' ? asOfFact : Object.hasOwn(subject.facts, name) ? subject.facts[name] : undefined
 
 /** Whether null is among the values of a fact. */
-export const mayBeNull = (fact: Fact): boolean => fact.type === 'date' || (fact.type === 'text' && fact.none === true)
+export const mayBeNull = (fact: Fact): boolean =>
+  fact.type === 'date' || fact.type === 'instant' || (fact.type === 'text' && fact.none === true)
 
 /** The allowed values of a fact, if they are limited. */
 export const valuesOf = (fact: Fact): readonly string[] | undefined =>

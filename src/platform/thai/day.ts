@@ -24,6 +24,11 @@ export function isDay(text: string): text is Day {
   return day >= 1 && day <= daysInMonth(yearOf(text), monthOf(text))
 }
 
+/** A moment with its time zone: `2027-01-15T14:30:00+07:00`. */
+export const isInstant = (text: string): boolean =>
+  /^.{10}T([01]\d|2[0-3]):[0-5]\d(:[0-5]\d(\.\d{1,3})?)?(Z|[+-](0\d|1[0-4]):[0-5]\d)$/.test(text) &&
+  isDay(text.slice(0, 10))
+
 export const yearOf = (day: Day): number => Number(day.slice(0, 4))
 export const monthOf = (day: Day): number => twoDigits(day, 5)
 export const dayOf = (day: Day): number => twoDigits(day, 8)

@@ -10,9 +10,14 @@ export const middle = '2027-06-15'
 
 export const someDay = fc.integer({min: -300, max: 300}).map((days) => addDays(middle, days))
 
+const someInstant = fc
+  .integer({min: -400, max: 400})
+  .map((hours) => new Date(Date.parse(middle) + hours * 3_600_000).toISOString())
+
 /** Any value a fact can have. */
 function anyValue(fact: Fact): fc.Arbitrary<unknown> {
   if (fact.type === 'date') return fc.oneof({weight: 3, arbitrary: someDay}, fc.constant(null))
+  if (fact.type === 'instant') return fc.oneof({weight: 3, arbitrary: someInstant}, fc.constant(null))
   if (fact.type === 'int') return fc.integer({min: 0, max: 4})
   if (fact.type === 'number') return fc.constantFrom(0, 0.1, 0.2, 0.3, 4.48)
   if (fact.type === 'flag') return fc.boolean()
@@ -45,6 +50,7 @@ export const someFacts = (subject: Subject): fc.Arbitrary<Json> =>
 
 const operators: Record<FactType, string[]> = {
   date: ['equal', 'onOrBefore', 'onOrAfter', 'before', 'after'],
+  instant: ['known'],
   int: ['equal', 'notEqual', 'lessThan', 'greaterThanInclusive'],
   number: ['equal', 'lessThanInclusive', 'greaterThan'],
   flag: ['equal', 'notEqual'],

@@ -33,6 +33,9 @@ const untold: Reasons = {
   'is saved while somebody types; the event of the minutes tells it': 'agendaItem.discussion',
   'is for the person and his assessor; the result is told': 'appraisalItem.selfScore appraisalShare.selfComment',
   'would tell who came to the Damrongtham centre': 'petitioner.*',
+  'is personal data of an applicant, which the trail would keep for ever':
+    'dataRequest.applicant dataRequest.contact dataRequest.words dataRequest.identifiedBy dataRequest.answer',
+  'is told as the name of the activity': 'processingActivity.code',
   'is encrypted': 'permissionRequest.contactSealed',
   'is known when the last piece of a new file is written': 'file.sha256',
   'would tell the whole committee whom a secret matter concerns': 'agendaOffer.concerned',

@@ -1,0 +1,25 @@
+import {lockProvince} from '../../personnel/index.ts'
+import type {State} from '../../platform/http/context.ts'
+import {readForm} from '../../platform/http/read-form.ts'
+import {translator} from '../../platform/messages/index.ts'
+import {conflict, notFound} from '../../platform/refusal.ts'
+import type {Work} from '../../platform/work.ts'
+import {ownProvince} from '../law.ts'
+import {activities, activityRows, activitySubject} from './activity.store.ts'
+import {activitiesOf, outsideInput, ownInput} from './activity.ts'
+
+/** Completes one of Mukda's own, or writes one outside it; `key` is null for a new one. @returns its key */
+export async function keepActivity(work: Work, key: string | null, body: State['body']): Promise<string> {
+  const unitId = await ownProvince(work.db)
+  work.require('keep', activitySubject, {unitId})
+  if (key === null) return activities.add(work, null, {unitId, ...readForm(outsideInput, body)})
+  await lockProvince(work.db, unitId)
+  const activity = activitiesOf(await activityRows(work.db, unitId), translator('th')).find((it) => it.key === key)
+  if (!activity) throw notFound()
+  const {row, isOwn, name} = activity
+  const given = readForm(isOwn ? ownInput : outsideInput, body)
+  if (Number(body.version ?? 0) !== (row?.version ?? 0)) throw conflict('refusal.changed')
+  if (row) await activities.change(work, row, given)
+  else await activities.add(work, null, {unitId, code: key, name, ended: 0, ...given})
+  return key
+}

@@ -1,0 +1,28 @@
+import type {Reader} from '../../platform/db/database.ts'
+import {noun} from '../../platform/noun.ts'
+import {privacyAddress} from '../privacy.ts'
+
+export const activitySubject = 'ProcessingActivity'
+export const activitiesAddress = `${privacyAddress}/activities`
+export const activityAddress = (key: string): string => `${activitiesAddress}/${key}`
+
+/** The record itself is for all whose data it is about; its history is for those who answer for it. */
+export const activities = noun('processingActivity', {
+  subject: activitySubject,
+  event: 'privacy.processing',
+  name: 'name',
+  untold: ['code'],
+  say: {ended: Boolean},
+  page: {
+    label: 'processing.one',
+    words: 'processing',
+    href: activityAddress,
+    abilities({allow, provinces}) {
+      allow(['read', 'keep'], activitySubject, {unitId: {$in: provinces('privacy-officer')}})
+      allow('read', activitySubject, {unitId: {$in: provinces('governor', 'head-of-office')}})
+    },
+  },
+})
+
+export const activityRows = (db: Reader, unitId: string) =>
+  db.selectFrom('processingActivity').selectAll().where('unitId', '=', unitId).orderBy('id').execute()

@@ -1,0 +1,101 @@
+import {type Ability, can, canSome} from '../../platform/access/ability.ts'
+import {type Lang, type Translate, translator} from '../../platform/messages/index.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {formatDay, formatInstant} from '../../platform/thai/buddhist-date.ts'
+import {addDays, bangkokDay} from '../../platform/thai/day.ts'
+import {lawOf} from '../law.ts'
+import {type CardFor, privacyCrumb} from '../privacy.ts'
+import {stepNames, steps} from './breach.steps.ts'
+import {breaches} from './breach.store.ts'
+import {type BreachTable, breachAddress, breachesAddress, breachSubject, owed, partsMissing} from './breach.ts'
+
+const isLate = ({dueAt}: BreachTable, {clock}: Parts) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
+
+export function breachBadge(row: BreachTable, parts: Parts, t: Translate) {
+  const [next] = owed(row)
+  if (next === 'notice' && isLate(row, parts)) return {tone: 'danger', label: t('privacy.late')}
+  if (next) return {tone: 'attention', label: t(`dataBreach.owed.${next}`)}
+  return row.notifiedAt
+    ? {tone: 'good', label: t('dataBreach.done')}
+    : {tone: 'neutral', label: t('dataBreach.noNotice')}
+}
+
+export const breachCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataBreach.many'), href: breachesAddress}]
+
+export const breachCard: CardFor = async (parts, {ability}, lang) => {
+  if (!canSome(ability, 'know', breachSubject)) return null
+  const t = translator(lang)
+  const rows = await breaches.all(parts.db, ability).orderBy('knownAt').execute()
+  const items = rows
+    .filter((row) => owed(row).length > 0)
+    .map((row) => {
+      const {tone, label} = breachBadge(row, parts, t)
+      return {label: row.title, note: label, href: breachAddress(row.id), tone}
+    })
+  return {
+    title: t('dataBreach.many'),
+    lead: t('dataBreach.card', {all: rows.length, open: items.length}),
+    href: breachesAddress,
+    items,
+  }
+}
+
+async function calloutOf(row: BreachTable, parts: Parts, t: Translate) {
+  const [open, knownOn] = [owed(row), bangkokDay(row.knownAt)]
+  if (open.length === 0) return null
+  const late = open.includes('notice') && isLate(row, parts)
+  const lastDay = addDays(knownOn, (await lawOf(parts, parts.db))('lateDays', knownOn))
+  const missing = partsMissing(row).map((part) => t(`dataBreach.field.${part}`))
+  const texts = [
+    open.includes('notice') && t(late ? 'dataBreach.wasDue' : 'dataBreach.due', {at: row.dueAt, day: lastDay}),
+    missing.length > 0 && t(row.notifiedAt ? 'dataBreach.lacked' : 'dataBreach.lacks', {parts: missing.join(', ')}),
+    open.includes('telling') && t('dataBreach.toTell'),
+  ]
+  return {
+    tone: late ? 'danger' : 'attention',
+    title: null,
+    text: null,
+    items: texts.flatMap((text) => (text ? {text, href: null} : [])),
+  }
+}
+
+export async function breachPage(parts: Parts, row: BreachTable, ability: Ability, lang: Lang) {
+  const [t, address] = [translator(lang), breachAddress(row.id)]
+  const at = (instant: string | null) => instant && formatInstant(instant, lang)
+  const card = (title: string, values: Record<string, string | null>) => ({
+    title: t(`dataBreach.part.${title}`),
+    facts: Object.entries(values)
+      .filter(([, value]) => value !== null || title === 'notice')
+      .map(([name, value]) => ({label: t(`dataBreach.field.${name}`), value})),
+  })
+  const {riskReason, nature, contact, effects, measures, letter, lateReason, toldHow, remedy} = row
+  const kinds = (JSON.parse(row.kinds) as string[]).map((kind) => t(`dataBreach.kinds.${kind}`)).join(', ')
+  const paper = (name: string, label: string) => ({
+    label: t(`dataBreach.paper.${label}`),
+    href: `${address}/papers/${name}`,
+    next: false,
+  })
+  return {
+    title: row.title,
+    crumbs: [...breachCrumbs(t), {label: row.title, href: null}],
+    badge: breachBadge(row, parts, t),
+    callout: await calloutOf(row, parts, t),
+    ways: [
+      ...stepNames
+        .filter((name) => steps[name].offered(row) && can(ability, steps[name].action, breachSubject, row))
+        .map((name) => ({
+          label: t(`dataBreach.step.${name}.title`),
+          href: `${address}/${name}`,
+          next: (owed(row) as string[]).includes(name),
+        })),
+      ...(row.risk === 'none' ? [] : [paper('notice', row.notifiedAt ? 'notice' : 'draft')]),
+      ...(row.toldOn ? [paper('telling', 'telling')] : []),
+    ],
+    cards: [
+      card('what', {knownAt: at(row.knownAt), kinds, risk: t(`dataBreach.risk.${row.risk}`), riskReason}),
+      card('notice', {nature, persons: row.persons?.toLocaleString('en') ?? null, contact, effects, measures}),
+      card('sent', {notifiedAt: at(row.notifiedAt), letter, lateReason}),
+      card('told', {toldOn: row.toldOn && formatDay(row.toldOn, lang, 'long'), toldHow, remedy}),
+    ].filter(({facts}) => facts.length > 0),
+  }
+}

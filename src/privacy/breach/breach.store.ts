@@ -1,0 +1,28 @@
+import type {Reader} from '../../platform/db/database.ts'
+import {noun} from '../../platform/noun.ts'
+import {breachAddress, breachSubject} from './breach.ts'
+
+/** The officer reads little of the trail himself, so those who do may know of a breach and attach their part of it. */
+export const breaches = noun('dataBreach', {
+  subject: breachSubject,
+  event: 'privacy.dataBreach',
+  seenBy: 'know',
+  name: 'title',
+  lists: ['kinds'],
+  untold: ['partsMissing'],
+  page: {
+    label: 'dataBreach.one',
+    words: 'dataBreach',
+    href: breachAddress,
+    confidential: true,
+    abilities({allow, has, provinces}) {
+      allow(['know', 'read', 'keep'], breachSubject, {unitId: {$in: provinces('privacy-officer', 'head-of-office')}})
+      allow(['know', 'read'], breachSubject, {unitId: {$in: provinces('governor')}})
+      allow('know', breachSubject, {unitId: {$in: provinces('hr-head')}})
+      if (has('administrator')) allow('know', breachSubject)
+    },
+  },
+})
+
+export const breachById = (db: Reader, id: string) =>
+  db.selectFrom('dataBreach').selectAll().where('id', '=', id).executeTakeFirst()

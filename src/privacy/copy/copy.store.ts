@@ -1,0 +1,102 @@
+// Finds the rows that are about one person, by the columns of the tables as they are in the database.
+import {type Expression, sql} from 'kysely'
+import type {Ability} from '../../platform/access/ability.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {tablesOf} from '../../platform/db/dialect-tables.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {readableOf, recordKinds} from '../../platform/trail/reach.store.ts'
+import {anyTable} from '../../platform/with-events.ts'
+import {placeOfTable} from '../activity/activity.tables.ts'
+
+export type Row = Record<string, unknown>
+
+/** `his`: what he may read without any role. `bearer`: of whoever takes the copy for him; null for himself. */
+export type Person = {officialId: string; accountIds: string[]; his: Ability; bearer: Ability | null}
+
+const camel = (name: string) => name.replace(/_(\w)/g, (_, letter: string) => letter.toUpperCase())
+
+/** The tables whose rows may stand in a copy; a table comes before those named after it. */
+export async function copiedTables(db: Reader) {
+  return (await tablesOf(db)).flatMap((line) => {
+    const [name = '', ...columns] = line.split(' ')
+    const place = placeOfTable(name)
+    return place && place.copied !== 'never' ? [{...place, table: camel(name), columns: columns.map(camel)}] : []
+  })
+}
+
+export type CopiedTable = Awaited<ReturnType<typeof copiedTables>>[number]
+
+export const accountsOf = async (db: Reader, officialId: string): Promise<string[]> =>
+  (await db.selectFrom('account').select('id').where('officialId', '=', officialId).execute()).map(({id}) => id)
+
+/** Nobody reads orders without a role. His own line of an open order that has taken effect is his to know. */
+const openLines = (db: Reader) =>
+  db
+    .selectFrom('personnelOrderLine')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
+    .select('personnelOrderLine.id')
+    .where('personnelOrder.secret', '=', 0)
+    .where('personnelOrder.issued', '=', 1)
+    .where('personnelOrderLine.appliedAt', 'is not', null)
+
+/** The ids of a subject that he may read, and those that the bearer may. Null: one of them may read none. */
+function readableBy(parts: Parts, subject: string, {his, bearer}: Person): Expression<unknown>[] | null {
+  const kind = recordKinds(parts).get(subject)
+  const own = subject === 'OrderLine' ? openLines(parts.db) : readableOf(parts.db, his, kind)
+  const all = [own, ...(bearer ? [readableOf(parts.db, bearer, kind)] : [])]
+  return all.every((each) => each !== null) ? all : null
+}
+
+/** The column that says whose a row is, with his values for it. */
+function ownerOf({table, columns}: CopiedTable, {officialId, accountIds}: Person): [string, string[]] | null {
+  if (table === 'official') return ['id', [officialId]]
+  if (columns.includes('officialId')) return ['officialId', [officialId]]
+  return columns.includes('accountId') ? ['accountId', accountIds] : null
+}
+
+async function rowsIn(parts: Parts, it: CopiedTable, among: [string, string[]][], gates: Expression<unknown>[]) {
+  if (among.every(([, ids]) => ids.length === 0)) return []
+  const by = typeof it.copied === 'object' && it.columns.includes(it.copied.by) ? it.copied.by : 'id'
+  let query = anyTable(parts.db)
+    .selectFrom(it.table as 'any')
+    .selectAll()
+    .where((where) => where.or(among.map(([column, ids]) => where(column, 'in', ids))))
+  for (const gate of gates) query = query.where(sql<boolean>`${sql.ref(`${it.table}.${by}`)} in ${gate}`)
+  const rows: Row[] = await query.$if(it.columns.includes('id'), (all) => all.orderBy('id')).execute()
+  // what was put right may have been another's, and what is not in force yet he has not been told
+  return rows.filter((row) => !row.supersededAt && !row.removed && !row.pending)
+}
+
+/** His own rows, and the rows that name nobody and belong to one of those. */
+export async function rowsAbout(parts: Parts, person: Person): Promise<(CopiedTable & {rows: Row[]})[]> {
+  const tables = await copiedTables(parts.db)
+  const found = new Map<CopiedTable, Row[]>()
+  for (const it of tables) {
+    const owner = ownerOf(it, person)
+    const gates =
+      typeof it.copied === 'object' ? readableBy(parts, it.copied.subject, person) : person.bearer ? null : []
+    if (owner && gates) found.set(it, await rowsIn(parts, it, [owner], gates))
+  }
+  for (const it of tables.filter((each) => ownerOf(each, person) === null)) {
+    const ids = [...found].flatMap(([{prefix}, rows]) => (prefix === it.prefix ? rows.map(({id}) => String(id)) : []))
+    const links = it.columns.filter((column) => column.endsWith('Id'))
+    const among = links.map((column): [string, string[]] => [column, ids])
+    found.set(it, await rowsIn(parts, it, among, []))
+  }
+  return tables.flatMap((it) => (found.get(it)?.length ? [{...it, rows: found.get(it) ?? []}] : []))
+}
+
+/** The files of those rows that he, and the bearer, may open. */
+export async function filesAbout(parts: Parts, person: Person, rows: readonly Row[]) {
+  const ids = [...new Set(rows.map(({id, entryId}) => String(entryId ?? id)).concat(rows.map(({id}) => String(id))))]
+  const ofRows = parts.db.selectFrom('file').where('subjectId', 'in', ['', ...ids])
+  const found = []
+  for (const {subject} of await ofRows.select('subject').distinct().orderBy('subject').execute()) {
+    const gates = readableBy(parts, subject, person)
+    if (!gates) continue
+    let query = ofRows.selectAll().where('subject', '=', subject)
+    for (const gate of gates) query = query.where(sql<boolean>`file.subject_id in ${gate}`)
+    found.push(...(await query.orderBy('id').execute()))
+  }
+  return found
+}

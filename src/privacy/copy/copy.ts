@@ -1,0 +1,69 @@
+// The copy of all that Mukda holds on an official: a paper that he can read, and his files.
+import {Readable} from 'node:stream'
+import {ZipFile} from 'yazl'
+import {nobody} from '../../platform/access/actor.ts'
+import {readSheet} from '../../platform/documents/sheet-html.ts'
+import {noFrame} from '../../platform/documents/show-document.ts'
+import {fileContent, fileName, fileSize} from '../../platform/files/index.ts'
+import type {Block} from '../../platform/live-page.ts'
+import {translator} from '../../platform/messages/index.ts'
+import type {Parts} from '../../platform/slice.ts'
+import type {Caller} from '../../platform/work.ts'
+import {ownCodes} from '../activity/activity.tables.ts'
+import {paperOf, paperView} from '../paper.ts'
+import {accountsOf, filesAbout, type Person, rowsAbout} from './copy.store.ts'
+import {namesFor, rowInWords, tableName} from './copy.words.ts'
+
+type Of = {officialId: string; applicant: string; unitId: string; back: string}
+
+/** His roles are left aside: what they let him read is the office's, not his own. */
+async function personOf(parts: Parts, {actor, ability}: Caller, officialId: string): Promise<Person> {
+  const his = await parts.abilityOf({...nobody, kind: 'account', accountId: officialId, officialId})
+  const bearer = actor.officialId === officialId ? null : ability
+  return {officialId, accountIds: await accountsOf(parts.db, officialId), his, bearer}
+}
+
+export async function copyOf(parts: Parts, caller: Caller, {officialId, applicant, unitId, back}: Of) {
+  const t = translator('th')
+  const person = await personOf(parts, caller, officialId)
+  const tables = await rowsAbout(parts, person)
+  const all = tables.flatMap(({rows}) => rows)
+  const [names, found] = [await namesFor(parts, all), await filesAbout(parts, person, all)]
+  const files = found.map((file, at) => ({...file, name: `${at + 1} ${fileName(parts, file)}`}))
+  const blocks: Block[] = [{text: t('held.lead', {name: applicant})}, {text: t('held.never')}]
+  if (person.bearer) blocks.push({text: t('held.byBearer')})
+  const rank = ({code, table}: (typeof tables)[number]) => ownCodes.indexOf(code) - Number(table === 'official')
+  for (const it of tables.toSorted((one, other) => rank(one) - rank(other))) {
+    const rows = await Promise.all(it.rows.map((row) => rowInWords(parts, it, row, names)))
+    const inLines = rows.map((facts, at) => [String(at + 1), facts.map((fact) => fact.join(': ')).join(' · ')])
+    const table =
+      rows.length === 1
+        ? {head: [t('privacy.what'), t('privacy.said')], rows: rows[0] ?? []}
+        : {head: [t('held.nth'), t('privacy.said')], rows: inLines}
+    blocks.push({heading: tableName(parts, it, 'th'), table})
+  }
+  const listed = {head: [t('held.file'), t('held.size')], rows: files.map(({name, size}) => [name, fileSize(size)])}
+  blocks.push({heading: t('held.files'), ...(files.length > 0 ? {table: listed} : {text: t('file.none')})})
+  const {model} = await paperOf(parts, parts.db, unitId, {
+    title: t('held.title'),
+    on: parts.clock.today(),
+    back,
+    blocks,
+  })
+  return {model, files}
+}
+
+/** The paper as a Word file, and the files, of which one piece at a time is in memory. */
+export async function zipOf(parts: Parts, {model, files}: Awaited<ReturnType<typeof copyOf>>): Promise<Readable> {
+  const {wordFile} = await import('../../platform/documents/word.ts')
+  const zip = new ZipFile()
+  const pieces = zip.outputStream as Readable
+  const sheet = readSheet(parts.render(paperView, {...model, ...noFrame}, 'th'))
+  zip.addBuffer(Buffer.from(await wordFile(sheet, model.title)), `${model.title}.docx`)
+  for (const {id, name} of files) {
+    const content = Readable.from(fileContent(parts, id)).on('error', (error) => pieces.destroy(error))
+    zip.addReadStream(content, name.replace(/[\\/:]/g, '-'), {compress: false})
+  }
+  zip.end()
+  return pieces
+}

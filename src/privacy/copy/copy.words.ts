@@ -1,0 +1,130 @@
+// Puts a person's rows into words, without what only the program needs, what opens his account, and who else is named.
+import {entryInWords, readableNationalId} from '../../personnel/index.ts'
+import {type Lang, readAreas, translator} from '../../platform/messages/index.ts'
+import {once} from '../../platform/once.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {recordKinds} from '../../platform/trail/reach.store.ts'
+import {fieldLabel, type RecordNames, sayValue, subjectOfField} from '../../platform/trail/words.ts'
+import {type CopiedTable, copiedTables, type Row} from './copy.store.ts'
+
+/** What a row is about, beside him. */
+const named: Record<string, string> = {
+  unitId: 'Unit',
+  toUnitId: 'Unit',
+  agencyId: 'Unit',
+  committeeId: 'Committee',
+  roundId: 'AppraisalRound',
+  orderId: 'Order',
+}
+
+const ofProgram =
+  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|agencies|framework|certifiedAt|scopeKind|assigned|place|scale|deed)$/
+const keysAndOthers =
+  /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party)/
+/** The day of a case would tell of a docket. */
+const ofDockets = 'disciplinaryCaseOpenedOn'
+
+const isTold = (column: string): boolean =>
+  column in named ||
+  column === 'nationalIdSealed' ||
+  !(ofProgram.test(column) || keysAndOthers.test(column) || column === ofDockets)
+
+const areas = once(() => readAreas('th'))
+const wordsAt = (key: string): unknown =>
+  key.split('.').reduce<unknown>((words, name) => (words as Record<string, unknown> | undefined)?.[name], areas())
+const isMessage = (key: string) => typeof wordsAt(key) === 'string'
+const has = (group: string, name: string) => isMessage(`held.${group}.${name}`)
+
+const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + table.slice(1)
+
+/** The words that the pages of a table's records have, where it has such. */
+function kindOf(parts: Parts, it: CopiedTable) {
+  return {words: recordKinds(parts).get(subjectOf(it))?.words ?? it.table}
+}
+
+export function tableName(parts: Parts, it: CopiedTable, lang: Lang): string {
+  const label = has('table', it.table) ? `held.table.${it.table}` : recordKinds(parts).get(subjectOf(it))?.label
+  return translator(lang)(label ?? `processing.own.${it.code}.name`)
+}
+
+function columnName(parts: Parts, it: CopiedTable, column: string, lang: Lang): string {
+  const [t, kind] = [translator(lang), kindOf(parts, it)]
+  if (has(it.table, column)) return t(`held.${it.table}.${column}`)
+  const ofPages = fieldLabel(subjectOf(it), column, t, kind)
+  const isShared = ofPages === fieldLabel('', column, t)
+  return isShared && has('field', column) ? t(`held.field.${column}`) : (ofPages ?? column)
+}
+
+/** For the record of processing: what the tables of an activity hold of a person. */
+export async function copiedColumns(parts: Parts, code: string, lang: Lang) {
+  const tables = (await copiedTables(parts.db)).filter((it) => it.code === code && has('table', it.table))
+  return tables.map((it) => ({
+    label: tableName(parts, it, lang),
+    value: it.columns.flatMap((column) => (isTold(column) ? columnName(parts, it, column, lang) : [])).join(', '),
+  }))
+}
+
+/** The names of the units, committees, rounds and orders of these rows. */
+export async function namesFor(parts: Parts, rows: readonly Row[]): Promise<RecordNames> {
+  const names = new Map<string, string>()
+  for (const [column, subject] of Object.entries(named)) {
+    const ids = [...new Set(rows.flatMap((row) => (row[column] ? String(row[column]) : [])))]
+    const found = ids.length > 0 ? await recordKinds(parts).get(subject)?.names?.(parts.db, ids, 'th') : null
+    for (const [id, name] of found ?? []) names.set(id, name)
+  }
+  return (_subject, id) => names.get(id) ?? null
+}
+
+/** Where the words for a column's codes are, if the trail knows it under another name. */
+const codes: Record<string, string> = {
+  'appraisal.state': 'appraisal.state',
+  'appraisalItem.kind': 'appraisal.part',
+  'appraisalReview.step': 'trail.value.reviewStep',
+  'appraisalShare.state': 'appraisal.share.state',
+  'auditorDuty.kind': 'trail.value.dutyKind',
+  'auditorLeave.kind': 'trail.value.leaveKind',
+  'committeeMember.capacity': 'committee.capacity',
+  'correctionRequest.about': 'trail.value.requestAbout',
+  'correctionRequest.state': 'entry.owner.state',
+  'mandate.kind': 'trail.value.mandateKind',
+  'personnelOrderLine.action': 'order.kind',
+}
+
+const hundredths = /^(score|weight|.+Score|.+Weight)$/
+const flags = /^(absenceExcused|probationExtended|onProbation|onPaper|agrees|assigned|waived)$/
+
+function saidOf(parts: Parts, it: CopiedTable, row: Row, column: string, names: RecordNames) {
+  const [value, t] = [row[column], translator('th')]
+  if (value === null || value === '' || value === '[]') return null
+  if (column === 'nationalIdSealed') return readableNationalId(parts.keys, {nationalIdSealed: String(value)})
+  if (column in named) return names(subjectOfField(column) ?? '', String(value))
+  if (typeof value === 'number' && hundredths.test(column)) return String(value / 100)
+  if (flags.test(column)) return t(value ? 'layout.yes' : 'layout.no')
+  const words = codes[`${it.table}.${column}`]
+  if (words && isMessage(`${words}.${value}`)) return t(`${words}.${value}`)
+  const said = sayValue(column, listIn(value), 'th', names, kindOf(parts, it))
+  return said ?? null
+}
+
+function listIn(value: unknown): unknown {
+  try {
+    return typeof value === 'string' && value.startsWith('["') ? JSON.parse(value) : value
+  } catch {
+    return value
+  }
+}
+
+/** Labels and values of one row. */
+export async function rowInWords(parts: Parts, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
+  const first = Object.keys(wordsAt('held.field') ?? {})
+  const place = (column: string) => first.indexOf(column) + 1 || first.length + 1
+  const isEntry = it.table === 'officialEntry'
+  const columns = it.columns.filter((column) => isTold(column) && !(isEntry && column === 'kind'))
+  const facts = columns
+    .sort((one, other) => place(one) - place(other))
+    .flatMap((column) => {
+      const value = saidOf(parts, it, row, column, names)
+      return value === null ? [] : [[columnName(parts, it, column, 'th'), value]]
+    })
+  return [...(isEntry ? await entryInWords(String(row.kind), String(row.details)) : []), ...facts]
+}

@@ -1,0 +1,110 @@
+import {z} from 'zod'
+import {officialsCalled} from '../../personnel/index.ts'
+import {keepIssued} from '../../platform/documents/index.ts'
+import {attachAll} from '../../platform/files/index.ts'
+import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
+import type {State, Upload} from '../../platform/http/context.ts'
+import {choice, optionalNumberText, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
+import {readForm} from '../../platform/http/read-form.ts'
+import {conflict, forbidden} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {addDays} from '../../platform/thai/day.ts'
+import {fullName} from '../../platform/thai/person-name.ts'
+import type {Given} from '../../platform/with-events.ts'
+import type {Work} from '../../platform/work.ts'
+import {lawOf, ownProvince} from '../law.ts'
+import {answerPaper} from './request.paper.ts'
+import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
+import {hasCopy, requestKinds, requestSubject} from './request.ts'
+
+type Body = State['body']
+
+async function receive(work: Work, parts: Parts, given: Omit<Given<'dataRequest'>, 'dueOn' | 'state'>) {
+  const days = (await lawOf(parts, work.db))('answerDays', given.receivedOn)
+  return requests.add(work, null, {...given, dueOn: addDays(given.receivedOn, days), state: 'waiting'})
+}
+
+/** An official asks for his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
+export async function askToSee(work: Work, parts: Parts, body: Body): Promise<string> {
+  const {officialId} = work.actor
+  if (officialId === null) throw forbidden()
+  const {words} = readForm(z.object({words: optionalText(4000)}), body)
+  const applicant = fullName(await lockOfficial(work.db, officialId))
+  const his = (await requestsUnderWay(work.db, work.ability)).filter((row) => row.officialId === officialId)
+  if (his.some(({kind, state}) => kind === 'see' && state === 'waiting')) throw conflict('dataRequest.problem.waiting')
+  const asked = {kind: 'see', channel: 'page', officialId, applicant, words, receivedOn: work.today} as const
+  return receive(work, parts, {...asked, unitId: await ownProvince(work.db)})
+}
+
+export const applicants = ['official', 'public'] as const
+
+const sender = z.object({from: choice(applicants), applicant: requiredText(240), postNumber: optionalNumberText(60)})
+const letter = sender.extend({
+  kind: choice(requestKinds),
+  contact: requiredText(500),
+  identifiedBy: requiredText(240),
+  words: requiredText(4000),
+  receivedOn: thaiDate(),
+})
+
+async function officialMeant(work: Work, unitId: string, body: Body) {
+  const given = sender.safeParse({...body}).data
+  if (given?.from !== 'official') return {officialId: null, problems: []}
+  const {applicant, postNumber} = given
+  const called = (await officialsCalled(work.db, unitId, [applicant])).get(applicant) ?? []
+  const [one, other] = called.filter(({positionNumber}) => postNumber === null || positionNumber === postNumber)
+  if (one && !other) return {officialId: one.id, problems: []}
+  const problem = one
+    ? problemAt('postNumber', 'dataRequest.problem.namesakes')
+    : problemAt('applicant', 'dataRequest.problem.nobody')
+  return {officialId: null, problems: [problem]}
+}
+
+/** Records a request that came by letter. @throws Refusal forbidden, invalid */
+export async function recordRequest(work: Work, parts: Parts, body: Body, uploads: readonly Upload[] = []) {
+  const unitId = await ownProvince(work.db)
+  work.require('record', requestSubject, {unitId})
+  const {officialId, problems} = await officialMeant(work, unitId, body)
+  const schema = alsoBetween(letter, ({receivedOn = ''}) =>
+    receivedOn > work.today ? [problemAt('receivedOn', 'privacy.ahead')] : [],
+  )
+  const {from: _, postNumber: __, ...given} = readForm(schema, body, problems)
+  const id = await receive(work, parts, {...given, unitId, officialId, channel: 'letter'})
+  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: parts.keys})
+  return id
+}
+
+export const outcomes = ['granted', 'refused'] as const
+
+const answering = z.object({
+  state: choice(outcomes),
+  answer: optionalText(8000),
+  answeredOn: thaiDate(),
+  letter: optionalText(120),
+})
+
+/** Only a copy that Mukda makes needs no words. @throws Refusal not-found, forbidden, conflict, invalid */
+export async function answerRequest(work: Work, parts: Parts, id: string, body: Body, uploads: readonly Upload[] = []) {
+  const row = await requests.held(work, id, 'answer', null)
+  if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
+  const schema = alsoBetween(answering, ({state, answer, answeredOn = work.today}) => [
+    ...(state && answer === null && (state === 'refused' || row.kind === 'correct' || !row.officialId)
+      ? [problemAt('answer', `dataRequest.problem.${state}`)]
+      : []),
+    ...(answeredOn > work.today ? [problemAt('answeredOn', 'privacy.ahead')] : []),
+    ...(answeredOn < row.receivedOn ? [problemAt('answeredOn', 'privacy.notBefore', {day: row.receivedOn})] : []),
+  ])
+  const given = readForm(schema, body)
+  await requests.change(work, row, given, 'answered')
+  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: parts.keys})
+  await keepIssued(work, parts, answerPaper, id, {on: given.answeredOn})
+}
+
+/** The trail keeps each time that a copy is taken. @throws Refusal not-found, forbidden, conflict */
+export async function noteCopy(work: Work, id: string) {
+  const row = await requests.held(work, id, 'copy', null)
+  if (row.officialId === null || !hasCopy(row, work.today)) throw conflict('dataRequest.problem.noCopy')
+  if (row.copiedOn) requests.tell(work, row, 'exported')
+  else await requests.change(work, row, {copiedOn: work.today}, 'exported')
+  return {...row, officialId: row.officialId}
+}

@@ -1,0 +1,18 @@
+import type {ExecutionContext} from 'ava'
+import type {Answer} from './app.ts'
+import {docketOffice} from './dockets.ts'
+import {person} from './people.ts'
+
+export const [requestsAt, breachesAt] = ['/duties/privacy/requests', '/duties/privacy/breaches']
+
+export const addressOf = (answer: Answer): string => answer.headers.get('location') ?? ''
+export const sheetOf = ({text}: Answer): string => /<main[\s\S]*<\/main>/.exec(text)?.[0] ?? ''
+
+/** An office that keeps dockets, with its data protection officer. */
+export async function privacyOffice(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const guardian = await office.colleague('พิทักษ์ ข้อมูล', ['privacy-officer'])
+  const admin = office.nobody.as((await person(office.parts, {roles: ['administrator']})).cookie)
+  const grant = (address: string) => guardian.postJson(`${address}/answer`, {state: 'granted', answeredOn: '15/1/2570'})
+  return {...office, guardian, admin, grant}
+}
