@@ -24,6 +24,7 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'quality-assessment-letter': ['chief-auditor', (id) => `/audit/quality/assessments/${id}/letter`],
   'performance-agreement': ['hr-head', (id) => `/agreements/${id}/print`],
   'appraisal-announcement': ['hr-head', (id) => `/appraisal/rounds/${id}/print`],
+  'gift-policy': ['official', (id) => `/integrity/gift-policies/${id}/print`],
   'appraisal-honours': ['hr-head', (id) => `/appraisal/rounds/${id}/honours/print`],
   'duty-evidence': ['hr-head', (id) => `/duties/evidence/${id}`],
   'duty-year': ['hr-head', (id) => `/duties/years/${id}/print`],

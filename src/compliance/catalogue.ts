@@ -24,5 +24,7 @@ export function catalogueOf({slices}: {slices: readonly Slice[]}): Catalogue {
 }
 
 /** The rules that judge a subject. */
-export const rulesOf = (catalogue: Catalogue, {subject, borrows}: JudgedSubject): Rule[] =>
-  [...catalogue.rules.values()].filter((rule) => rule.subject.name === subject.name || borrows?.includes(rule.id))
+export const rulesOf = (catalogue: Catalogue, {subject, borrows, leaves}: JudgedSubject): Rule[] =>
+  [...catalogue.rules.values()].filter(
+    (rule) => (rule.subject.name === subject.name && !leaves?.includes(rule.id)) || borrows?.includes(rule.id),
+  )

@@ -1,6 +1,8 @@
 import type {Abilities, DefineAbilities} from '../platform/access/ability.ts'
 import {type Office, offices} from '../platform/access/mandate.ts'
 import {desks, disciplineMatter, docketSubject} from './docket/docket.ts'
+import {giftAbilities} from './gift/gift.ts'
+import {interestAbilities} from './interest/interest.ts'
 import {matterAbilities} from './resolution/withheld.ts'
 import {barredPapers, dutiesHeld, keptPapers, lapsedDuties} from './ties.ts'
 
@@ -29,6 +31,8 @@ export const abilities: DefineAbilities = (define) => {
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
   paperAbilities(define)
   matterAbilities(define)
+  giftAbilities(define)
+  interestAbilities(define)
 }
 
 /** The provinces in which he has an office's power over discipline. A delegation of all matters does not give it. */

@@ -1,4 +1,4 @@
-// Complaints against officials, and discipline.
+// Complaints against officials, discipline, gifts and private interests.
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {tilesOf} from '../platform/tiles.ts'
@@ -8,6 +8,12 @@ import {docketRecords} from './docket/docket.store.ts'
 import {complaintsAddress, disciplineMatter} from './docket/docket.ts'
 import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
+import {gifts} from './gift/gift.store.ts'
+import {giftTiles, policyMatter} from './gift/gift.ts'
+import {judgedGifts} from './gift/judged.ts'
+import {policies} from './gift/policy.store.ts'
+import {interests, postChanges} from './interest/interest.store.ts'
+import {judgedPostChanges} from './interest/judged.ts'
 import {judgedDockets, judgedRecords} from './judged/judged.ts'
 import {subjects} from './judged/subjects.ts'
 import {ownTiles} from './own/own.tiles.ts'
@@ -26,20 +32,32 @@ export const takeFromCentre = later(async () => (await import('./centre/centre.t
 export const newsForCentre = later(async () => (await import('./centre/centre.ts')).newsForCentre)
 export const partForCentre = later(async () => (await import('./centre/centre.ts')).partForCentre)
 
+const clockTasks = later(async () => (await import('./clock/my-work.ts')).clockTasks)
+const giftTasks = later(async () => (await import('./gift/my-work.ts')).giftTasks)
+
 export const integrity: Slice = {
   name: 'integrity',
   abilities,
   ties: async (...asked) => Object.assign({}, ...(await Promise.all([integrityTies(...asked), matterTies(...asked)]))),
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
-  records: {...docketRecords, ...judgedRecords},
+  records: {
+    ...docketRecords,
+    ...judgedRecords,
+    ...gifts.record,
+    ...policies.record,
+    ...interests.record,
+    ...postChanges.record,
+  },
   door: {...reportDoor, read: async () => (await import('./report/report.routes.ts')).reportRoutes},
-  judged: judgedDockets,
+  judged: [...judgedDockets, judgedGifts, judgedPostChanges],
   nav: [
     {
       label: 'dockets.nav',
       href: complaintsAddress,
       icon: 'lock',
-      under: ['/integrity'],
+      under: ['cases', 'grievances', 'clocks', 'statistics', 'dockets', 'items', 'own'].map(
+        (page) => `/integrity/${page}`,
+      ),
       shows: (ability, actor) => actor.kind === 'account' && hasLists(ability),
     },
     {
@@ -54,30 +72,41 @@ export const integrity: Slice = {
     admissionTiles,
     ownTiles,
     unsealingTiles,
+    giftTiles,
     later(async () => (await import('./clock/my-work.ts')).clockTiles),
   ),
-  tasks: later(async () => (await import('./clock/my-work.ts')).clockTasks),
+  tasks: async (...asked) => (await Promise.all([clockTasks(...asked), giftTasks(...asked)])).flat(),
   listeners: (parts) => [
     {
       hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily'],
       listen: later(async () => (await import('./docket/watch/watch.ts')).followChanges),
     },
     matterListener(parts),
+    {hears: ['Order'], listen: later(async () => (await import('./interest/listener.ts')).followOrders)},
   ],
   jobs: {
     'integrity.guard': later(async () => (await import('./docket/watch/watch.ts')).guardAll),
     'integrity.follow-members': later(async () => (await import('./inquiry/follow.job.ts')).followNightly),
   },
   live: {
+    'gift-policy': later(async () => (await import('./gift/live.ts')).policyPage),
+    'gift-report': later(async () => (await import('./gift/live.ts')).reportPage),
     'complaint-procedure': later(async () => (await import('./statistics/live.ts')).complaintProcedure),
     'complaint-channel': later(async () => (await import('./statistics/live.ts')).complaintChannel),
     'complaint-statistics': later(async () => (await import('./statistics/live.ts')).complaintStatistics),
   },
-  papers: {[disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep},
+  papers: {
+    [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
+    [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyPaper,
+  },
+  tiedTo: later(async () => (await import('./interest/tied.ts')).tiedByGiftOrInterest),
   panels: async (parts, caller, of, lang) =>
     of.subject === 'AgendaItem'
       ? (await import('./resolution/resolution.panel.ts')).itemPanels(parts, caller, of, lang)
       : [],
   demo: async (parts) => (await import('./demo/index.ts')).demo(parts),
-  sends: async () => [(await import('./step/paper.ts')).stepPaper],
+  sends: async () => [
+    (await import('./step/paper.ts')).stepPaper,
+    (await import('./gift/policy.paper.ts')).policySheet,
+  ],
 }

@@ -5,8 +5,11 @@ import {complaintRoutes} from './complaint/complaint.routes.ts'
 import {docketRoutes} from './docket/docket.routes.ts'
 import {listRoutes} from './docket/list/list.routes.ts'
 import {peopleRoutes} from './docket/people/people.routes.ts'
+import {giftRoutes} from './gift/gift.routes.ts'
+import {policyRoutes} from './gift/policy.routes.ts'
 import {grievanceRoutes} from './grievance/grievance.routes.ts'
 import {receiptRoutes} from './inquiry/receipt.routes.ts'
+import {interestRoutes} from './interest/interest.routes.ts'
 import {judgedRoutes} from './judged/judged.routes.ts'
 import {ownRoutes} from './own/own.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
@@ -27,4 +30,7 @@ export const routes: DefinePages = (router, parts) => {
   grievanceRoutes(router, parts)
   resolutionRoutes(router, parts)
   statisticsRoutes(router, parts)
+  giftRoutes(router, parts)
+  policyRoutes(router, parts)
+  interestRoutes(router, parts)
 }

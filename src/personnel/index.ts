@@ -46,7 +46,9 @@ export {isFoundNow} from './official/search/index.ts'
 export {directingRank, type Leg, legsBetween, type Tenure, tenureOf} from './official/tenure/index.ts'
 export type {Discipline, DisciplinePlan} from './order/discipline/index.ts'
 export {draftToCite} from './order/draft/draft.offer.ts'
+export {rulesOfListedPosts} from './order/judged/judged.ts'
 export {type Leaving, leavingOf} from './order/leaving.store.ts'
+export {emptiesPost} from './order/order.ts'
 export {governorPower} from './position/governor-power.ts'
 export {administrations} from './position/position.ts'
 export {levelsOf, positionTypes} from './position/position-level.ts'
@@ -57,6 +59,8 @@ export {directoryFor, directoryOn} from './unit/unit-directory.ts'
 export {isGroup} from './unit/unit-kind.ts'
 export {type Successor, successorOf} from './unit/unit-successor.store.ts'
 export {unitsFor, unitWords} from './workbook/unit-words.ts'
+
+export const appointmentSubject = judgedAppointment.subject
 
 export const exportOfficials = later(async () => (await import('./official/list/list.export.ts')).exportOfficials)
 export const entryInWords = later(async () => (await import('./entry/entry-said.ts')).entryInWords)

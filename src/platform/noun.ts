@@ -20,7 +20,7 @@ import type {Work} from './work.ts'
 
 type Names = NonNullable<RecordKind['names']>
 
-type About<T extends Table> = Omit<Telling<T>, 'of'> & {
+type About<T extends Table> = Telling<T> & {
   /** The action that lets somebody see a record, where it is not `read`. */
   seenBy?: string
   /** The action that lets somebody read its history and files, where it is another one. */
@@ -64,7 +64,7 @@ export function noun<T extends Table>(table: T, about: About<T>) {
     return new Map(found.map((row) => [String(row.id), String((row as Record<string, unknown>)[name] ?? '')]))
   }
   const readable: RecordKind['readable'] = (db, ability) =>
-    canSome(ability, toldTo, subject) ? seen(db, ability, toldTo).select('id') : null
+    canSome(ability, toldTo, subject) ? seen(db, ability, toldTo).select(about.of ? `${about.of} as id` : 'id') : null
 
   return {
     ...rows,

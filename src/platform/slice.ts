@@ -225,6 +225,12 @@ export type Slice = {
   /** By names of the kind `hr-report`. */
   live?: Record<string, LivePage>
   offers?: Record<string, OfferKind>
+  /** The ids of those people who have a private tie to somebody named, in a list or in a text, or to an agency. */
+  tiedTo?(
+    parts: Parts,
+    people: readonly {id: string; officialId: string | null; accountId?: string | null}[],
+    matter: {names?: string[]; words?: string; agencyId?: string},
+  ): Promise<string[]>
   /** Called before the program begins to serve, with the database ready: plans work that a new release requires. */
   start?(parts: Parts): Promise<void>
   /** Reads files that came with the program, soon after it began to serve. An error ends the program. */

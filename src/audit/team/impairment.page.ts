@@ -54,6 +54,14 @@ function lineOf(impairment: Impairment, {engagement, address, open, ownId}: Impa
   }
 }
 
+/** A private tie that another slice knows of. */
+export const tiedLine = (t: PageReader['t']) => ({
+  kind: t('team.kind.personal'),
+  text: t('interest.tied.declare'),
+  state: {label: t('team.warns'), tone: 'info'},
+  ...{safeguard: null, kin: null, end: null, disclose: null, print: null},
+})
+
 /** The memorandum to the governor; an official paper is Thai, whoever reads it. */
 export function disclosureSheet(
   engagement: EngagementRow,

@@ -2,9 +2,12 @@
 import type {Ability} from '../../platform/access/ability.ts'
 import {can} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import {tiedTo} from '../../platform/tied.ts'
 import {type AuditorRow, visibleAuditors} from '../auditor/auditor.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {isOver} from '../engagement/engagement.ts'
 import {type EngagementFile, readEngagementFile} from '../engagement/read-engagement.ts'
 import {impairmentsOf} from './impairment.store.ts'
 import type {Impairment} from './impairment.ts'
@@ -34,6 +37,16 @@ export async function readTeam(db: Reader, ability: Ability, engagement: Engagem
     preparers: await preparersOf(db, id),
   }
 }
+
+/** The ids of those who have a private tie to the agency. It bars nobody until he declares an impairment. */
+export const tiedAuditors = async (parts: Parts, engagement: EngagementRow, auditors: readonly AuditorRow[]) =>
+  isOver(engagement)
+    ? new Set<string>()
+    : tiedTo(
+        parts,
+        auditors.map(({id}) => ({id, officialId: id})),
+        {agencyId: engagement.agencyId},
+      )
 
 /** How many of somebody's tasks are not finished. */
 export type LeftOpen = {procedures: number; papers: number; slots: number}

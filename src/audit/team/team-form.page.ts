@@ -72,6 +72,7 @@ const typed = (of: Day) => formatDay(of, 'th', 'numeric')
 export const memberForm = (
   auditors: readonly AuditorRow[],
   impairments: readonly Impairment[],
+  tied: ReadonlySet<string>,
   today: Day,
   t: Translate,
 ): TeamForm => ({
@@ -87,6 +88,7 @@ export const memberForm = (
         return {
           value: auditor.id,
           label: fullName(auditor),
+          ...(tied.has(auditor.id) && {help: t('interest.tied.declare')}),
           ...(barred ? {help: t('team.problem.barred', {why: barred.message.key, ...barred.message.values})} : {}),
         }
       }),

@@ -8,13 +8,13 @@ import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
 import {engagementAddress, engagementsAddress, isOver} from '../engagement/engagement.ts'
 import type {SmallRecord} from '../engagement/engagement-file.store.ts'
 import type {PageReader} from '../reader.ts'
-import {type ImpairmentPlace, impairmentLines} from './impairment.page.ts'
+import {type ImpairmentPlace, impairmentLines, tiedLine} from './impairment.page.ts'
 import type {Impairment} from './impairment.ts'
 import {type LeftOpen, leftOpenBy, type TeamRead} from './read-team.ts'
 import {isOn, isOnFrom, teamAddress} from './team.ts'
 
 /** The team, its members' impairments, and the reviewers from outside. */
-export function teamPage(read: TeamRead, ownId: string | null, reader: PageReader) {
+export function teamPage(read: TeamRead, tied: ReadonlySet<string>, ownId: string | null, reader: PageReader) {
   const {engagement, file, auditors, impairments} = read
   const {ability, t} = reader
   const address = teamAddress(engagement.id)
@@ -40,11 +40,14 @@ export function teamPage(read: TeamRead, ownId: string | null, reader: PageReade
       name: fullName(auditor),
       href: auditorAddress(auditor.id),
       own: auditor.id === ownId,
-      impairments: impairmentLines(
-        impairments.filter(({officialId}) => officialId === auditor.id),
-        place,
-        reader,
-      ),
+      impairments: [
+        ...impairmentLines(
+          impairments.filter(({officialId}) => officialId === auditor.id),
+          place,
+          reader,
+        ),
+        ...(tied.has(auditor.id) ? [tiedLine(t)] : []),
+      ],
     })),
     declare: declares ? `${address}/impairments/new` : null,
     peers: [...file.small.peer].reverse().map((peer) => peerLine(peer, heads ? address : null, reader)),

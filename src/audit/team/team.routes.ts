@@ -17,7 +17,7 @@ import {declareImpairment, discloseImpairment, endImpairment} from './impairment
 import {disclosureSheet} from './impairment.page.ts'
 import {impairmentById, impairmentsOf} from './impairment.store.ts'
 import {keyOf} from './impairment.ts'
-import {leftOpenBy, readTeam} from './read-team.ts'
+import {leftOpenBy, readTeam, tiedAuditors} from './read-team.ts'
 import {assignMember, changeLead, endPeer, namePeer, removeMember} from './team.actions.ts'
 import {sayLeftOpen, teamPage} from './team.page.ts'
 import {
@@ -106,7 +106,14 @@ async function showTeam(ctx: Ctx, parts: Parts): Promise<void> {
   const engagement = await engagementOf(ctx, parts)
   const reader = readerOf(ctx, parts)
   const read = await readTeam(parts.db, reader.ability, engagement, reader.today)
-  show(ctx, parts, 'audit/engagement/team', teamPage(read, ctx.state.caller.actor.officialId, reader))
+  const ownId = ctx.state.caller.actor.officialId
+  const leads = can(reader.ability, 'lead', 'Engagement', engagement)
+  const tied = await tiedAuditors(
+    parts,
+    engagement,
+    read.auditors.filter(({id}) => leads || id === ownId),
+  )
+  show(ctx, parts, 'audit/engagement/team', teamPage(read, tied, ownId, reader))
 }
 
 async function showForm(ctx: Ctx, parts: Parts, of: Form, given: Given): Promise<void> {
@@ -124,8 +131,8 @@ async function newMemberForm(asked: Asked): Promise<TeamForm> {
   const {parts, ability, engagement, today, t} = asked
   allowed(asked, 'lead', 'Engagement', engagement)
   const auditors = (await visibleAuditors(parts.db, ability)).filter(({unitId}) => unitId === engagement.unitId)
-  const ids = auditors.map(({id}) => id)
-  return memberForm(auditors, await impairmentsOf(parts.db, engagement, ids, today), today, t)
+  const [ids, tied] = [auditors.map(({id}) => id), await tiedAuditors(parts, engagement, auditors)]
+  return memberForm(auditors, await impairmentsOf(parts.db, engagement, ids, today), tied, today, t)
 }
 
 async function memberRemovalForm(asked: Asked): Promise<TeamForm> {

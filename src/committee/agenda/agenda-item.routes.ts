@@ -25,6 +25,7 @@ import {ownNote} from './item-note.store.ts'
 import {readableNote} from './item-note.ts'
 import {keeperRecusalsOf} from './keeper-recusal.store.ts'
 import {leadersOf} from './recusal.store.ts'
+import {tiedMembers} from './tied-members.ts'
 
 const items = `${meetingAddress(':id')}/items`
 const one = `${items}/:item`
@@ -187,5 +188,6 @@ async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
     panels: resolution ? await panelsOf(parts, caller, {subject: resolutionSubject, id: resolution.id}, lang) : [],
     history: await timelineFor(parts, caller, itemSubject, item.id, lang),
   }
-  show(ctx, parts, 'committee/agenda/show', itemPage(read, reader))
+  const tied = await tiedMembers(parts, sitting, item, reader)
+  show(ctx, parts, 'committee/agenda/show', {...itemPage(read, reader), tied})
 }

@@ -10,6 +10,7 @@ import {inWork, type Work} from '../../platform/work.ts'
 import {itemOf} from '../agenda/agenda-item.routes.ts'
 import {itemAddress} from '../agenda/agenda-item.ts'
 import {recusalForm} from '../agenda/recusal.ts'
+import {tiedMembers} from '../agenda/tied-members.ts'
 import {repliesOf} from '../meeting/meeting.store.ts'
 import {isOver, meetingAddress, roomAddress} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
@@ -105,7 +106,9 @@ async function showRoom(ctx: Ctx, parts: Parts): Promise<void> {
     replies: await repliesOf(parts.db, row.id),
     unconfirmed: await minutesToConfirm(parts.db, reader.ability, sitting.items),
   }
-  show(ctx, parts, 'committee/room/show', roomPage(read, reader))
+  const open = sitting.items.find(({state}) => state === 'open')
+  const tied = open ? await tiedMembers(parts, sitting, open, reader) : null
+  show(ctx, parts, 'committee/room/show', {...roomPage(read, reader), tied})
 }
 
 export async function itemInRoom(ctx: Ctx, parts: Parts) {

@@ -7,6 +7,7 @@ import type {Parts} from '../../platform/slice.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import {firstWorkingDay} from '../../platform/thai/deadline.ts'
 import {inWork} from '../../platform/work.ts'
+import {giftsDemo} from '../gift/demo.ts'
 import {complaints} from './complaints.ts'
 import {minorCases} from './minor-cases.ts'
 import {seriousCases} from './serious-cases.ts'
@@ -39,6 +40,7 @@ export async function demo(parts: Parts): Promise<void> {
       await deed(scene)
     }
   }
+  await giftsDemo(parts, province.id)
   await checkSecrets(parts, {})
 }
 

@@ -1,6 +1,25 @@
 import type {Reader} from '../../platform/db/database.ts'
+import {namesFrom, noun} from '../../platform/noun.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import {policiesAddress, policySubject} from './gift.ts'
 import type {GiftPolicyTable} from './tables.ts'
+
+export const policies = noun('giftPolicy', {
+  subject: policySubject,
+  event: 'integrity.giftPolicy',
+  toldTo: 'inspect',
+  name: namesFrom('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
+  lists: ['signature'],
+  untold: ['state'],
+  page: {label: 'giftPolicy.one', words: 'giftPolicy', href: () => policiesAddress},
+})
+
+export const policyById = (db: Reader, id: string): Promise<GiftPolicyTable | undefined> =>
+  db.selectFrom('giftPolicy').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** The latest first. */
+export const policiesOf = (db: Reader, provinceId: string): Promise<GiftPolicyTable[]> =>
+  db.selectFrom('giftPolicy').selectAll().where('unitId', '=', provinceId).orderBy('id', 'desc').execute()
 
 /** The earliest first: a new governor may declare it again. */
 export const policiesDeclared = (db: Reader, provinceId: string, fiscalYear: number): Promise<GiftPolicyTable[]> =>

@@ -12,6 +12,8 @@ export type JudgedSubject = {
   subject: Subject
   /** Rules of one other subject that judge these records too, by their ids. It has their facts, and no rules of its own. */
   borrows?: readonly string[]
+  /** Its own rules that judge only the records of a subject that borrows them. */
+  leaves?: readonly string[]
   /** Its name in abilities and in the trail, such as `Official`. */
   record: string
   /**

@@ -74,6 +74,9 @@ export const knownSettings = {
   'quality.independenceYears': {kind: 'number', default: 5, min: 1, max: 20},
   // no law sets it
   'integrity.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
+  'integrity.tieMonths': {kind: 'number', default: 12, min: 1, max: 120},
+  // the notices of ป.ป.ช. that list the posts were not read
+  'integrity.declaringPosts': {kind: 'list', default: ['บริหาร', 'อำนวยการ'], max: 120},
 } satisfies Record<string, SettingDefinition>
 
 export type SettingKey = keyof typeof knownSettings

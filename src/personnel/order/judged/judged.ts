@@ -50,5 +50,8 @@ const places: Readonly<Record<string, string>> = {
   politicalOrElection: '#f-politicalOrElection',
 }
 
-export const judgedAppointment = judgedLines(appointment, appoints, appointmentFactsOf)
+/** Their facts are kept with the declarations of interests. */
+export const rulesOfListedPosts = ['anti-corruption/post-change-notified', 'anti-corruption/interests-given-up']
+
+export const judgedAppointment = {...judgedLines(appointment, appoints, appointmentFactsOf), leaves: rulesOfListedPosts}
 export const judgedResignation = judgedLines(resignation, resigns, resignationFactsOf)

@@ -36,6 +36,11 @@ export const appointment: Subject = {
       type: 'flag',
       label: {th: 'ตำแหน่งในราชการบริหารส่วนภูมิภาค', en: 'post in provincial administration'},
     },
+    declarablePost: {type: 'flag', label: {th: 'ตำแหน่งที่ ป.ป.ช. กำหนด', en: 'a post that the NACC lists'}},
+    naccToldOn: {type: 'date', label: {th: 'วันที่แจ้ง ป.ป.ช.', en: 'day the NACC was told'}},
+    tookPostOn: {type: 'date', label: {th: 'วันที่เข้ารับตำแหน่ง', en: 'day the post was taken'}},
+    interestsToGiveUp: {type: 'int', label: {th: 'จำนวนหุ้นและสัมปทานที่ต้องสละ', en: 'shares and concessions to give up'}},
+    interestsGivenUpOn: {type: 'date', label: {th: 'วันที่สละครบทุกรายการ', en: 'day the last was given up'}},
   },
 }
 

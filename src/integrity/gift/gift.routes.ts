@@ -1,0 +1,115 @@
+import {can, canSome} from '../../platform/access/ability.ts'
+import {officeNames, postOf} from '../../platform/decision/index.ts'
+import {showDocument} from '../../platform/documents/index.ts'
+import {filesFor} from '../../platform/files/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {formPage} from '../../platform/http/form-page.ts'
+import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
+import {queryOf} from '../../platform/http/query.ts'
+import {panelsOf} from '../../platform/panels.ts'
+import {conflict, forbidden, notFound} from '../../platform/refusal.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
+import {timelineFor} from '../../platform/trail/index.ts'
+import {inWork} from '../../platform/work.ts'
+import {recordFormRoutes, rowAsked, typedDay} from '../record-form.ts'
+import {correctGift, giftForms, isChangeable, reportGift} from './gift.actions.ts'
+import {giftPage, giftSheet, giftsPage, type PageReader} from './gift.page.ts'
+import {firstGiftOn, giftsListed} from './gift.store.ts'
+import {giftAddress, giftSubject, giftsAddress} from './gift.ts'
+import {giftLaw} from './law.ts'
+import {agencyOptions, reportFields, reportValues} from './report.ts'
+import type {GiftTable} from './tables.ts'
+
+export const readerOf = (ctx: Ctx): PageReader => ({
+  ability: ctx.state.caller.ability,
+  lang: ctx.state.lang,
+  t: wordsFor(ctx),
+})
+
+export function giftRoutes(router: Routes, parts: Parts): void {
+  router.get(giftsAddress, (ctx) => showGifts(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${giftsAddress}/new`,
+    show: (ctx, given) => showReport(ctx, parts, null, given),
+    async submit(ctx) {
+      const location = await inWork(parts, callerOf(ctx), async (work) =>
+        giftAddress(await reportGift(work, parts, ctx.state)),
+      )
+      return {location, said: {key: 'gift.said.reported'}, created: true}
+    },
+  })
+  router.get(giftAddress(':id'), (ctx) => showGift(ctx as Ctx, parts))
+  router.get(`${giftAddress(':id')}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${giftAddress(':id')}/edit`,
+    show: async (ctx, given) => showReport(ctx, parts, await rowAsked(giftForms, ctx, parts), given),
+    async submit(ctx) {
+      const id = String(ctx.params.id)
+      const location = await inWork(parts, callerOf(ctx), (work) =>
+        correctGift(work, id, ctx.state).then(() => giftAddress(id)),
+      )
+      return {location, said: {key: 'gift.said.corrected'}}
+    },
+  })
+  recordFormRoutes(router, parts, giftForms)
+}
+
+async function showGifts(ctx: Ctx, parts: Parts): Promise<void> {
+  const [reader, today] = [readerOf(ctx), parts.clock.today()]
+  if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
+  const [first, now] = [fiscalYearOf((await firstGiftOn(parts.db, reader.ability)) ?? today), fiscalYearOf(today)]
+  const years = Array.from({length: now - first + 1}, (_, back) => now - back)
+  const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
+  const rows = await giftsListed(parts.db, reader.ability, year)
+  show(ctx, parts, 'integrity/gift/list', giftsPage(rows, year, years, reader))
+}
+
+async function showGift(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{caller, lang}, reader] = [ctx.state, readerOf(ctx)]
+  const gift = await rowAsked(giftForms, ctx, parts)
+  const agency = gift.agencyId && (await officeNames(parts, parts.db, gift.agencyId)).unit
+  show(ctx, parts, 'integrity/gift/show', {
+    ...giftPage(gift, agency, reader),
+    files: await filesFor(parts, giftSubject, gift.id, reader.t),
+    panels: await panelsOf(parts, caller, {subject: giftSubject, id: gift.id}, lang),
+    history: (await timelineFor(parts, caller, giftSubject, gift.id, lang)).events,
+  })
+}
+
+async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
+  const gift = await rowAsked(giftForms, ctx, parts)
+  const names = await officeNames(parts, parts.db, gift.unitId)
+  await showDocument(
+    ctx,
+    parts,
+    'integrity/gift/print',
+    giftSheet(gift, {...names, governor: postOf('governor', names)}),
+  )
+}
+
+async function showReport(ctx: Ctx, parts: Parts, gift: GiftTable | null, given: Given): Promise<void> {
+  const [{ability, t}, today] = [readerOf(ctx), parts.clock.today()]
+  if (!can(ability, 'report', giftSubject, gift ?? ctx.state.caller.actor)) throw forbidden()
+  if (gift && given.values === null && !isChangeable(gift)) throw conflict('gift.problem.movedOn')
+  const law = await giftLaw(parts, parts.db)
+  const place = {
+    title: t(gift ? 'gift.correct' : 'gift.add'),
+    above: gift ? giftForms.above(gift, t) : [{label: t('gift.many'), href: giftsAddress}],
+    lead: t('gift.formLead', {baht: law('customaryBaht', today), days: law('reportDays', today)}),
+    verb: t(gift ? 'gift.save' : 'gift.send'),
+    action: gift ? `${giftAddress(gift.id)}/edit` : `${giftsAddress}/new`,
+    back: gift ? giftAddress(gift.id) : giftsAddress,
+    ...(gift && {version: gift.version}),
+  }
+  const groups = reportFields(await agencyOptions(parts.db), t)
+  const values = gift ? reportValues(gift) : {receivedOn: typedDay(today)}
+  const page = formPage(place, Object.values(groups).flat(), given, t, values)
+  const [first, ...folded] = Object.entries(groups).map(([name, fields]) => {
+    const list = page.form.list.filter((shown) => fields.some((field) => field.name === shown.name))
+    const isUsed = list.some(({name, value, error}) => error || (value !== '' && !name.startsWith('kind')))
+    return {label: name === 'main' ? null : t(`gift.folded.${name}`), list, isUsed}
+  })
+  show(ctx, parts, 'integrity/gift/form', {...page, first, folded}, given.status)
+}

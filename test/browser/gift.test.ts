@@ -1,0 +1,38 @@
+import test from 'ava'
+import {seedProvince} from '../../src/demo/province.ts'
+import {axe, tooWide} from './checks.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: seedProvince})
+const viewport = {width: 375, height: 700}
+
+test.serial('an official reports a gift on his phone, and returns it when the governor has decided', async (t) => {
+  const [page, governor] = [await house().as('official', {viewport}), await house().as('governor', {viewport})]
+  const fill = async (fields: Record<string, string>) => {
+    for (const [name, value] of Object.entries(fields)) await page.locator(`#f-${name}`).fill(value)
+  }
+  await page.goto('/')
+  await page.getByRole('link', {name: 'ของขวัญและผลประโยชน์'}).click()
+  await page.getByRole('link', {name: 'รายงานของขวัญ', exact: true}).click()
+  await fill({what1: 'ผ้าไหม', value1: '4500', giver: 'ร้านโขงทอง', occasion: 'ปีใหม่'})
+  await page.getByLabel('ผู้เกี่ยวข้องกับการปฏิบัติหน้าที่').check()
+  await page.getByText('บุคคลในครอบครัวเป็นผู้รับ').click()
+  await fill({receiver: 'นางดี มีสุข', relation: 'มารดา'})
+  t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])
+  await page.getByRole('button', {name: 'ส่งรายงาน'}).click()
+  await page.getByText('รอวินิจฉัย').waitFor()
+
+  await governor.goto('/')
+  await governor.getByRole('link', {name: 'วินิจฉัยรายงานการรับของขวัญ'}).click()
+  await governor.getByRole('link', {name: 'วินิจฉัย', exact: true}).click()
+  await governor.getByLabel('ให้ส่งคืนผู้ให้').check()
+  await governor.getByRole('button', {name: 'ลงคำวินิจฉัย'}).click()
+  await governor.getByText('รอส่งคืน').waitFor()
+
+  await page.reload()
+  await page.getByRole('link', {name: 'บันทึกการส่งคืนหรือส่งมอบ'}).click()
+  await page.getByLabel('ส่งคืนผู้ให้แล้ว').check()
+  await page.getByRole('button', {name: 'บันทึกการดำเนินการ'}).click()
+  await page.getByText('บันทึกการดำเนินการแล้ว').waitFor()
+  t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])
+})
