@@ -17,9 +17,9 @@ import {fiscalYearOf} from '../src/platform/thai/fiscal-year.ts'
 import {centreOffice} from '../test/support/centre.ts'
 import {person} from '../test/support/people.ts'
 import {countQueries} from '../test/support/queries.ts'
-import {median, report} from './ratio.ts'
+import {mediansOf, report} from './ratio.ts'
 
-const [count, rounds] = [100_000, 7]
+const count = 100_000
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof centreOffice>[0]
 const {parts, province, nobody} = await centreOffice(t)
@@ -73,24 +73,6 @@ const {caller, cookie} = await person(parts, {roles: ['centre-officer'], unitId:
 const officer = nobody.as(cookie)
 const {ability} = caller
 const queries = countQueries(parts)
-
-/** The shortest of as many runs as fit into 40 ms, and of two at least: the first after another act pays for that one. */
-async function timeOf(act: () => Promise<unknown>): Promise<number> {
-  const taken: number[] = []
-  for (const until = performance.now() + 40; taken.length < 2 || performance.now() < until; ) {
-    const start = performance.now()
-    await act()
-    taken.push(performance.now() - start)
-  }
-  return Math.min(...taken)
-}
-
-async function mediansOf(...acts: (() => Promise<unknown>)[]): Promise<number[]> {
-  const taken = acts.map((): number[] => [])
-  for (let round = 0; round < rounds; round++)
-    for (const [at, act] of acts.entries()) taken[at]?.push(await timeOf(act))
-  return taken.map(median)
-}
 
 async function compare(address: string, read: () => Promise<unknown>, statements: Compilable[]): Promise<void> {
   const compiled = statements.map((each) => each.compile())

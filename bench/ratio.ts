@@ -7,6 +7,26 @@ export type Ratio = {name: string; ratio: number; limit: number; atLeast: boolea
 export const median = (values: number[]): number =>
   [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN
 
+const rounds = 7
+
+/** The shortest of as many runs as fit into 40 ms, and of two at least: the first after another act pays for that one. */
+async function timeOf(act: () => Promise<unknown>): Promise<number> {
+  const taken: number[] = []
+  for (const until = performance.now() + 40; taken.length < 2 || performance.now() < until; ) {
+    const start = performance.now()
+    await act()
+    taken.push(performance.now() - start)
+  }
+  return Math.min(...taken)
+}
+
+export async function mediansOf(...acts: (() => Promise<unknown>)[]): Promise<number[]> {
+  const taken = acts.map((): number[] => [])
+  for (let round = 0; round < rounds; round++)
+    for (const [at, act] of acts.entries()) taken[at]?.push(await timeOf(act))
+  return taken.map(median)
+}
+
 /** Prints a ratio with its limit. The exit status is 1 if a limit is missed. */
 export function report({name, ratio, limit, atLeast, detail}: Ratio): void {
   const holds = atLeast ? ratio >= limit : ratio <= limit

@@ -9,6 +9,7 @@ const measures = [
   'officials-list',
   'dockets',
   'matters',
+  'duties',
   'change',
   'workbook',
   'rules',

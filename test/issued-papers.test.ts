@@ -27,6 +27,7 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'gift-policy': ['official', (id) => `/integrity/gift-policies/${id}/print`],
   'appraisal-honours': ['hr-head', (id) => `/appraisal/rounds/${id}/honours/print`],
   'duty-evidence': ['hr-head', (id) => `/duties/evidence/${id}`],
+  'ethics-report': ['hr-head', (id) => `/duties/ethics/years/${id}/report`],
   'duty-year': ['hr-head', (id) => `/duties/years/${id}/print`],
 }
 

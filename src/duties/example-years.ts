@@ -6,8 +6,8 @@ import type {Parts} from '../platform/slice.ts'
 import {addDays, type Day} from '../platform/thai/day.ts'
 import {fiscalYearOf, fiscalYearStart} from '../platform/thai/fiscal-year.ts'
 import {inWork, type Work} from '../platform/work.ts'
-import {itemsOf} from './duty.store.ts'
-import type {DutyKind, ItemTable} from './duty.ts'
+import {dutyById, itemsOf} from './duty.store.ts'
+import type {DutyKind, DutyTable, ItemTable} from './duty.ts'
 import {addEvidence} from './evidence/evidence.actions.ts'
 import {drawLive} from './evidence/live.ts'
 import {assignItems, finishItem} from './item/item.actions.ts'
@@ -30,8 +30,13 @@ async function finish(work: Work, parts: Parts, {id, unitId, code, title, page, 
   await finishItem(work, id)
 }
 
-/** `account` keeps the duty and owns its items. Call it once the records that its live pages tell of are there. */
-export async function exampleYears(all: Parts, kind: DutyKind, account: string): Promise<{last: string; now: string}> {
+/** `account` keeps the duty and owns its items. `fill` writes the records of a year once it is open. */
+export async function exampleYears(
+  all: Parts,
+  kind: DutyKind,
+  account: string,
+  fill?: (duty: DutyTable) => Promise<unknown>,
+): Promise<{last: string; now: string}> {
   const [on, today] = [actingOn(all, account), all.clock.today()]
   const [year, unitId] = [fiscalYearOf(today), (await unitNamed(all.db, 'จ.มห'))?.id ?? '']
   const open = (fiscalYear: number) =>
@@ -41,7 +46,10 @@ export async function exampleYears(all: Parts, kind: DutyKind, account: string):
       if (ids.length > 0) await assignItems(work, id, ids, work.actor.accountId ?? '')
       return id
     })
-  const [last, now] = [await open(year - 1), await open(year)]
+  const last = await open(year - 1)
+  await fill?.(await dutyById(all.db, last))
+  const now = await open(year)
+  await fill?.(await dutyById(all.db, now))
   const [done, begun] = [await itemsOf(all.db, last), await itemsOf(all.db, now)]
   const due = [
     ...done.map((item) => ({item, of: year - 1})),

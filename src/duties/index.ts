@@ -1,9 +1,12 @@
 // The office's standing duties: one pattern for the items of a year, with ethics, openness and PMQA built on it.
+
 import {canSome} from '../platform/access/ability.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesAddress, dutySubject} from './duty.ts'
+import {ethicsRecords} from './ethics/ethics.store.ts'
+import {ethicsAddress} from './ethics/ethics.ts'
 
 export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
 export {type DutyKind, dutiesAddress, dutyAddress, dutySubject} from './duty.ts'
@@ -12,6 +15,8 @@ export const openDuty = later(async () => (await import('./year/year.actions.ts'
 export const exampleYears = later(async () => (await import('./example-years.ts')).exampleYears)
 
 const itemTasks = later(async () => (await import('./my-work.ts')).itemTasks)
+const adviceTasks = later(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)
+const breachPanel = later(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
 
 export const duties: Slice = {
   name: 'duties',
@@ -23,15 +28,29 @@ export const duties: Slice = {
       seldom: () => true,
       shows: (ability) => canSome(ability, 'read', dutySubject),
     },
+    {
+      label: 'ethics.way.advice',
+      href: ethicsAddress,
+      icon: 'scale',
+      seldom: () => true,
+      shows: (_, actor) => actor.officialId !== null,
+    },
   ],
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {
     ...dutyRecords,
+    ...ethicsRecords,
   },
   tiles: later(async () => (await import('./my-work.ts')).laggingTiles),
-  tasks: async (...asked) => (await Promise.all([itemTasks(...asked)])).flat(),
+  tasks: async (...asked) => (await Promise.all([itemTasks(...asked), adviceTasks(...asked)])).flat(),
   firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),
+  panels: async (parts, caller, of, lang) => (of.subject === 'Official' ? breachPanel(parts, caller, of, lang) : []),
+  live: {
+    'ethics-code': later(async () => (await import('./ethics/report.ts')).ethicsCode),
+    'ethics-report': later(async () => (await import('./ethics/report.ts')).ethicsReport),
+  },
   sends: async () => [
+    (await import('./ethics/report.ts')).reportPaper,
     (await import('./evidence/live.ts')).evidencePaper,
     (await import('./year/year.paper.ts')).yearPaper,
   ],

@@ -1,5 +1,8 @@
 import type {DefinePages} from '../platform/slice.ts'
 import {calendarRoutes} from './calendar/calendar.routes.ts'
+import {adviceRoutes} from './ethics/advice.routes.ts'
+import {breachRoutes} from './ethics/breach.routes.ts'
+import {ethicsYearRoutes} from './ethics/year.routes.ts'
 import {evidenceRoutes} from './evidence/evidence.routes.ts'
 import {itemRoutes} from './item/item.routes.ts'
 import {itemFormRoutes} from './item/item-form.routes.ts'
@@ -15,7 +18,9 @@ export const routes: DefinePages = (router, parts) => {
   itemFormRoutes(router, parts)
   itemRoutes(router, parts)
   evidenceRoutes(router, parts)
-  // ethics
+  ethicsYearRoutes(router, parts)
+  adviceRoutes(router, parts)
+  breachRoutes(router, parts)
 
   // openness
 

@@ -1,9 +1,10 @@
 // The kinds whose work lies in this slice. Higher slices add to the page of a year through their `panels`.
 import type {DutyKind} from './duty.ts'
+import {ethicsWork} from './ethics/ethics.work.ts'
 import type {WorkOfKind} from './work-of-kind.ts'
 
 export const works: Partial<Record<DutyKind, WorkOfKind>> = {
-  // ethics
+  ethics: ethicsWork,
   // openness
   // PMQA
 }

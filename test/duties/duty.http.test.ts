@@ -9,6 +9,7 @@ import type {Answer, Client} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {dutyOffice} from '../support/duties.ts'
 import {person} from '../support/people.ts'
+import {countQueries} from '../support/queries.ts'
 
 const first = {code: 'ก', title: 'แผน', demands: ['มีงบประมาณ', 'มีเป้าหมาย'], due: '11-30', page: 'hr-plan'}
 const second = {code: 'ข', title: 'รายงาน', due: '+10-31'}
@@ -189,4 +190,23 @@ test('an item waits for its owner, and for its keeper when it is late, has no ow
   ])
   const {months} = await pageOf(hr, '/duties/calendar')
   t.deepEqual([months.length, months[1].due[0].label], [12, 'ก แผน'])
+})
+
+test('the page of a year costs the same queries with 500 items as with two', async (t) => {
+  const {parts, hr, list, year, duty} = await office(t)
+  list(
+    'development',
+    2571,
+    Array.from({length: 500}, (_, at) => ({...first, code: `ข้อ${at}`})),
+  )
+  const large = await year('development', 2571)
+  await hr.postJson(`${(await large.item('ข้อ7')).address}/page`, {page: 'hr-plan', fiscalYear: '2570'})
+  const queries = countQueries(parts)
+  async function cost(address: string) {
+    await hr.get(address)
+    queries.reset()
+    t.is((await hr.get(address)).status, 200)
+    return queries.count()
+  }
+  t.is(await cost(large.address), await cost(duty.address))
 })

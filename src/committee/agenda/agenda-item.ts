@@ -26,6 +26,7 @@ export const itemKinds = [
   'oversight',
   'advice',
   'notice-of-neglect',
+  'ethics-complaint',
 ] as const
 
 export const itemTones = {

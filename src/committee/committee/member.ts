@@ -11,7 +11,10 @@ export const capacities = [
   'civil-society',
   'local-council',
   'private-sector',
+  'local-executive',
+  'local-official',
   'member',
+  'member-secretary',
   'secretary',
 ] as const
 export type Capacity = (typeof capacities)[number]

@@ -104,10 +104,19 @@ export type SeatCount = {
   state: 'full' | 'short' | 'over'
 }
 
-/** Compares the number of members in each capacity with what the law requires. */
+/** Compares the number of members in each capacity with what the law requires. A capacity that it has no more is over. */
 export function composition(capacities: readonly string[], kind: KindVersion): SeatCount[] {
-  return kind.seats.map(({capacity, least, most}) => {
-    const have = capacities.filter((each) => each === capacity).length
-    return {capacity, least, most, have, state: have < least ? 'short' : most !== null && have > most ? 'over' : 'full'}
-  })
+  const former = [...new Set(capacities)].filter((each) => !kind.seats.some(({capacity}) => capacity === each))
+  return [...kind.seats, ...former.map((capacity) => ({capacity, least: 0, most: 0}))].map(
+    ({capacity, least, most}) => {
+      const have = capacities.filter((each) => each === capacity).length
+      return {
+        capacity,
+        least,
+        most,
+        have,
+        state: have < least ? 'short' : most !== null && have > most ? 'over' : 'full',
+      }
+    },
+  )
 }

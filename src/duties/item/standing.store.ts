@@ -22,8 +22,10 @@ const standing = (db: Reader) =>
         .as('evidence'),
     )
 
-export const standingOfYear = (db: Reader, dutyId: string) =>
-  standing(db).where('dutyId', '=', dutyId).orderBy('dutyItem.position').execute()
+export const yearQuery = (db: Reader, dutyId: string) =>
+  standing(db).where('dutyId', '=', dutyId).orderBy('dutyItem.position')
+
+export const standingOfYear = (db: Reader, dutyId: string) => yearQuery(db, dutyId).execute()
 
 export const standingOfItem = (db: Reader, id: string) =>
   standing(db).where('dutyItem.id', '=', id).executeTakeFirstOrThrow()

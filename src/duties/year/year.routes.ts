@@ -70,7 +70,7 @@ async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
     notice: wrong && {tone: 'attention', title: null, text: t(wrong.key, wrong.values), items: []},
     ...sectionsOf(section, ways),
     head: Object.fromEntries(
-      ['title', 'owner', 'dueOn', 'evidence', 'state'].map((name) => [name, t(`dutyItem.field.${name}`)]),
+      ['title', 'dueOn', 'evidence', 'state'].map((name) => [name, t(`dutyItem.field.${name}`)]),
     ),
     items: itemRows(all, today, t),
     facts: [

@@ -77,6 +77,8 @@ export const knownSettings = {
   'integrity.tieMonths': {kind: 'number', default: 12, min: 1, max: 120},
   // the notices of ป.ป.ช. that list the posts were not read
   'integrity.declaringPosts': {kind: 'list', default: ['บริหาร', 'อำนวยการ'], max: 120},
+  // known from practice only (EC-03)
+  'ethics.ownReport': {kind: 'switch', default: 'on'},
 } satisfies Record<string, SettingDefinition>
 
 export type SettingKey = keyof typeof knownSettings

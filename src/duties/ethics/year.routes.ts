@@ -1,0 +1,144 @@
+import {z} from 'zod'
+import {showIssued} from '../../platform/documents/index.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {choice, flag, optionalText, requiredText, thaiDate, wholeNumber} from '../../platform/http/fields.ts'
+import type {FieldDefinition, FormValues} from '../../platform/http/form.ts'
+import {formPage} from '../../platform/http/form-page.ts'
+import {callerOf, formRoute} from '../../platform/http/form-route.ts'
+import {show} from '../../platform/http/page.ts'
+import {readForm} from '../../platform/http/read-form.ts'
+import {notFound} from '../../platform/refusal.ts'
+import type {Parts, Routes} from '../../platform/slice.ts'
+import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
+import {inWork, type Work} from '../../platform/work.ts'
+import {type DutyTable, dutyAddress} from '../duty.ts'
+import {openedYear} from '../year/opened.ts'
+import {addActivity, changeActivity, nameResponsible, sendReport} from './ethics.actions.ts'
+import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
+import {activityKinds, ethicsYearAddress} from './ethics.ts'
+import {reportPaper} from './report.ts'
+
+type Opened = Awaited<ReturnType<typeof openedYear>>
+type Form = {fields: FieldDefinition[]; values?: FormValues; version?: number}
+
+const version = z.coerce.number().int().catch(0)
+const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
+  name,
+  kind,
+  label: `duty.field.${name}`,
+  ...more,
+})
+
+const activityFields = ({t}: Opened) => [
+  field('kind', 'radios', {
+    label: 'duty.field.activityKind',
+    options: activityKinds.map((value) => ({value, label: t(`duty.activityKind.${value}`)})),
+  }),
+  field('title', 'text', {label: 'duty.field.activity', max: 240}),
+  field('heldOn', 'date'),
+  field('staff', 'number'),
+  field('citizens', 'number'),
+  field('words', 'textarea', {optional: true, max: 2000, help: 'ethics.forAllHelp'}),
+]
+
+const activityIn = ({fiscalYear}: DutyTable) =>
+  z.object({
+    kind: choice(activityKinds),
+    title: requiredText(240),
+    heldOn: thaiDate().refine((day) => fiscalYearOf(day) === fiscalYear, 'ethics.otherYear'),
+    staff: wholeNumber(0, 100_000),
+    citizens: wholeNumber(0, 1_000_000),
+    words: optionalText(2000),
+  })
+
+async function ethicsYear(ctx: Ctx, parts: Parts, action: 'read' | 'keep'): Promise<Opened> {
+  const opened = await openedYear(ctx, parts, action)
+  if (opened.duty.kind !== 'ethics') throw notFound()
+  return opened
+}
+
+export function ethicsYearRoutes(router: Routes, parts: Parts): void {
+  const route = (
+    [path, name = path]: [path: string, name?: string],
+    form: (opened: Opened, ctx: Ctx) => Promise<Form>,
+    act: (work: Work, duty: DutyTable, ctx: Ctx) => Promise<unknown>,
+  ) =>
+    formRoute(router, {
+      path: `${ethicsYearAddress(':id')}/${path}`,
+      async show(ctx, given) {
+        const opened = await ethicsYear(ctx, parts, 'keep')
+        const [{t, above, duty}, {fields, values, ...seen}] = [opened, await form(opened, ctx)]
+        const said = {title: t(`ethics.way.${name}`), lead: t(`ethics.lead.${name}`), verb: t('dutyItem.save')}
+        const place = {...said, ...seen, above, action: ctx.path, back: dutyAddress(duty.id)}
+        show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+      },
+      async submit(ctx) {
+        const {duty} = await ethicsYear(ctx, parts, 'keep')
+        const location = dutyAddress(duty.id)
+        await inWork(parts, callerOf(ctx), (work) => act(work, duty, ctx).then(() => location))
+        return {location, said: {key: 'dutyItem.said'}}
+      },
+    })
+
+  route(
+    ['responsible'],
+    async ({duty}) => {
+      const {responsible, namedBy, remarks, version = 0} = (await ethicsYearOf(parts.db, duty.id)) ?? {}
+      const fields = [
+        field('responsible', 'text', {max: 240}),
+        field('namedBy', 'text', {optional: true, max: 240}),
+        field('remarks', 'textarea', {optional: true, max: 4000, help: 'ethics.forAllHelp'}),
+      ]
+      return {fields, values: {responsible, namedBy, remarks}, version}
+    },
+    (work, {id}, {state}) => {
+      const input = z.object({responsible: requiredText(240), namedBy: optionalText(240), remarks: optionalText(4000)})
+      return nameResponsible(work, id, version.parse(state.body.version), readForm(input, state.body))
+    },
+  )
+  route(
+    ['activity'],
+    async (opened) => ({fields: activityFields(opened), values: {citizens: '0'}}),
+    (work, duty, {state}) => addActivity(work, duty.id, readForm(activityIn(duty), state.body)),
+  )
+  route(
+    ['activities/:activity', 'correction'],
+    async (opened, {params}) => {
+      const row = (await activitiesOf(parts.db, opened.duty.id)).find(({id}) => id === params.activity)
+      if (!row) throw notFound()
+      const {kind, title, words, staff, citizens} = row
+      return {
+        fields: [...activityFields(opened), field('remove', 'checkbox', {label: 'ethics.remove', optional: true})],
+        values: {
+          kind,
+          title,
+          words,
+          staff: `${staff}`,
+          citizens: `${citizens}`,
+          heldOn: formatDay(row.heldOn, 'th', 'numeric'),
+        },
+        version: row.version,
+      }
+    },
+    (work, duty, {state: {body}, params}) => {
+      const given = readForm(z.object({remove: flag()}), body).remove ? null : readForm(activityIn(duty), body)
+      return changeActivity(work, duty.id, String(params.activity), version.parse(body.version), given)
+    },
+  )
+  route(
+    ['sending'],
+    async () => ({
+      fields: [field('sentOn', 'date'), field('letter', 'text', {max: 120})],
+      values: {sentOn: formatDay(parts.clock.today(), 'th', 'numeric')},
+    }),
+    (work, {id, fiscalYear}, {state}) => {
+      const sentOn = thaiDate().refine((day) => fiscalYearOf(day) >= fiscalYear, 'ethics.otherYear')
+      return sendReport(work, parts, id, readForm(z.object({sentOn, letter: requiredText(120)}), state.body))
+    },
+  )
+  router.get(`${ethicsYearAddress(':id')}/report`, async (ctx) => {
+    const {duty} = await ethicsYear(ctx as Ctx, parts, 'read')
+    await showIssued(ctx as Ctx, parts, reportPaper, duty.id)
+  })
+}
