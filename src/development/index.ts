@@ -3,13 +3,14 @@ import {canSome} from '../platform/access/ability.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {courses, participants} from './course/course.ts'
+import {decorationsDemo, decorationsNav, proposals} from './decoration/decoration.ts'
 import {followJob, plans} from './plan/plan.ts'
 import {developmentAddress, yearSubject, years} from './year/year.ts'
 
 export const development: Slice = {
   name: 'development',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
-  records: {...years.record, ...courses.record, ...participants.record, ...plans.record},
+  records: {...years.record, ...courses.record, ...participants.record, ...plans.record, ...proposals.record},
   nav: [
     {
       label: 'development.nav',
@@ -18,6 +19,7 @@ export const development: Slice = {
       seldom: () => true,
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', yearSubject),
     },
+    decorationsNav,
   ],
   tasks: later(async () => (await import('./tasks.ts')).developmentTasks),
   panels: async (parts, caller, of, lang) =>
@@ -31,5 +33,6 @@ export const development: Slice = {
   jobs: {[followJob]: later(async () => (await import('./plan/superior.actions.ts')).followSuperiors)},
   async demo(parts) {
     await (await import('./demo.ts')).developmentDemo(parts)
+    await decorationsDemo(parts)
   },
 }

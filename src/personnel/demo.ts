@@ -5,6 +5,7 @@ import type {Parts} from '../platform/slice.ts'
 import {addDays, addMonths, type Day} from '../platform/thai/day.ts'
 import {inWork} from '../platform/work.ts'
 import {entriesDemo} from './entry/demo.ts'
+import {liaisonDemo} from './liaison/demo.ts'
 import {storedValues} from './official/change/index.ts'
 import {correctOfficial} from './official/official.actions.ts'
 import {officialOf} from './official/official-batch.store.ts'
@@ -74,4 +75,5 @@ export async function demo(parts: Parts): Promise<void> {
   }
   await ordersDemo(parts)
   await ownerDemo(parts)
+  await liaisonDemo(parts, caller)
 }

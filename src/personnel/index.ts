@@ -11,6 +11,7 @@ import {judgedOfficial} from './facts.ts'
 import {importAbilities} from './import/import.abilities.ts'
 import {imports} from './import/import.store.ts'
 import {importJobs} from './import/import.ts'
+import {comparisons, letters, liaisonAbilities, liaisonAddress, sectionsFor} from './liaison/liaison.ts'
 import {scopeOf} from './official/list/list.ts'
 import {ownAddress} from './official/official.ts'
 import {forgetCounts, writeShelves} from './official/search/index.ts'
@@ -32,6 +33,8 @@ import {agencyOf} from './unit/own-agency.store.ts'
 import {unitRecord} from './unit/unit.record.ts'
 
 export type {AppraisalResult} from './entry/appraisal-result.actions.ts'
+export type {Career} from './entry/career.store.ts'
+export {decorationClasses, decorationNames, serviceMedal} from './entry/decorations.ts'
 export type {ImportOptions} from './import/import-officials.ts'
 export type {ImportReport} from './import/import-report.ts'
 export {personnelTypeFact} from './official/judged/judged.ts'
@@ -56,6 +59,7 @@ export {type PostOnDay, postAllowed, postsFound, postsOnDay} from './position/po
 export {lockProvince, provinceOfUnit, unitNamed} from './unit/unit.store.ts'
 export {shippedUnits} from './unit/unit.ts'
 export {directoryFor, directoryOn} from './unit/unit-directory.ts'
+export {unitFilter} from './unit/unit-filter.ts'
 export {isGroup} from './unit/unit-kind.ts'
 export {type Successor, successorOf} from './unit/unit-successor.store.ts'
 export {unitsFor, unitWords} from './workbook/unit-words.ts'
@@ -64,6 +68,8 @@ export const appointmentSubject = judgedAppointment.subject
 
 export const exportOfficials = later(async () => (await import('./official/list/list.export.ts')).exportOfficials)
 export const entryInWords = later(async () => (await import('./entry/entry-said.ts')).entryInWords)
+export const careersFor = later(async () => (await import('./entry/career.store.ts')).careersFor)
+export const recordDecorations = later(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
 export const adoptNewKeys = later(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
 export const citeResolution = later(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
 export const planDiscipline = later(async () => (await import('./order/discipline/index.ts')).planDiscipline)
@@ -93,6 +99,7 @@ export const personnel: Slice = {
     positionAbilities(define)
     orderAbilities(define)
     certificateAbilities(define)
+    liaisonAbilities(define)
   },
   scopes,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
@@ -105,6 +112,8 @@ export const personnel: Slice = {
     ...imports.record,
     ...positions.record,
     ...positionImports.record,
+    ...comparisons.record,
+    ...letters.record,
     Unit: unitRecord,
   },
   jobs: {
@@ -122,6 +131,7 @@ export const personnel: Slice = {
     officials: later(async () => (await import('./import/import.actions.ts')).officialsIntake),
     positions: later(async () => (await import('./position/position-import.actions.ts')).positionsIntake),
     annex: later(async () => (await import('./order/annex/annex.actions.ts')).annexIntake),
+    comparison: later(async () => (await import('./liaison/comparison.actions.ts')).exportIntake),
     units: later(async () => (await import('./unit/unit-seed.actions.ts')).unitsIntake),
   },
   judged: [judgedOfficial, judgedAppointment, judgedResignation],
@@ -135,6 +145,7 @@ export const personnel: Slice = {
   offers: {Order: offeredOrders},
   demo: async (parts) => (await import('./demo.ts')).demo(parts),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
+  tasks: later(async () => (await import('./liaison/my-work.ts')).letterTasks),
   agencyOf,
   listeners: [
     {listen: writeShelves},
@@ -176,6 +187,13 @@ export const personnel: Slice = {
       icon: 'sheet',
       seldom: () => true,
       shows: (ability) => canSome(ability, 'read', 'Position'),
+    },
+    {
+      label: 'liaison.title',
+      href: liaisonAddress,
+      icon: 'mail',
+      seldom: () => true,
+      shows: (ability) => sectionsFor(ability).length > 0,
     },
     // these settings are here and not with the registers, because the numbers belong to orders and certificates
     {

@@ -3,6 +3,7 @@ import {certificateRoutes} from './certificate/certificate.routes.ts'
 import {contractRoutes} from './contract/contract.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
 import {importRoutes} from './import/import.routes.ts'
+import {liaisonRoutes} from './liaison/liaison.routes.ts'
 import {officialFileRoutes} from './official/file/index.ts'
 import {officialRoutes} from './official/list/list.routes.ts'
 import {annexRoutes} from './order/annex/annex.routes.ts'
@@ -44,4 +45,5 @@ export const routes: DefinePages = (router, parts) => {
   orderCorrectionRoutes(router, parts)
   orderRoutes(router, parts)
   factsRoutes(router, parts)
+  liaisonRoutes(router, parts)
 }

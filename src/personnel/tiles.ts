@@ -7,6 +7,7 @@ import {certificatesAddress} from './certificate/certificate.ts'
 import {countDue} from './contract/contract.store.ts'
 import {contractsAddress, foreseenUntil} from './contract/contract.ts'
 import {firstSteps} from './first-steps.ts'
+import {keyingTiles} from './liaison/my-work.ts'
 import {scopeOf} from './official/list/list.ts'
 import {officialAddress} from './official/official.ts'
 import {countOrders} from './order/list/list.store.ts'
@@ -76,5 +77,6 @@ export const tiles = tilesOf(
   probationsOverdue,
   requestsWaiting,
   certificatesWaiting,
+  keyingTiles,
   ownNews,
 )

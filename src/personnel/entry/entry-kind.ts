@@ -1,6 +1,7 @@
 // The kinds of entries that a file has besides posting, pay and status. They are data: one table, one form and one
 // page serve all of them.
 import type {PersonnelType} from '../official/official.ts'
+import {decorationNames} from './decorations.ts'
 
 export type EntryField = {
   name: string
@@ -48,25 +49,6 @@ const select = (name: string, values: readonly string[], more: Partial<EntryFiel
   ...more,
 })
 const optional = {optional: true} as const
-
-/** The usual names of the classes, lowest first. */
-const decorations = [
-  'เหรียญเงินมงกุฎไทย (ร.ง.ม.)',
-  'เหรียญเงินช้างเผือก (ร.ง.ช.)',
-  'เหรียญทองมงกุฎไทย (ร.ท.ม.)',
-  'เหรียญทองช้างเผือก (ร.ท.ช.)',
-  'เบญจมาภรณ์มงกุฎไทย (บ.ม.)',
-  'เบญจมาภรณ์ช้างเผือก (บ.ช.)',
-  'จัตุรถาภรณ์มงกุฎไทย (จ.ม.)',
-  'จัตุรถาภรณ์ช้างเผือก (จ.ช.)',
-  'ตริตาภรณ์มงกุฎไทย (ต.ม.)',
-  'ตริตาภรณ์ช้างเผือก (ต.ช.)',
-  'ทวีติยาภรณ์มงกุฎไทย (ท.ม.)',
-  'ทวีติยาภรณ์ช้างเผือก (ท.ช.)',
-  'ประถมาภรณ์มงกุฎไทย (ป.ม.)',
-  'ประถมาภรณ์ช้างเผือก (ป.ช.)',
-  'เหรียญจักรพรรดิมาลา (ร.จ.พ.)',
-] as const
 
 /** The five usual grades. An office may have others (AP-04). */
 const appraisalGrades = ['ดีเด่น', 'ดีมาก', 'ดี', 'พอใช้', 'ต้องปรับปรุง'] as const
@@ -126,7 +108,7 @@ const kinds = [
     reads: 'decorations',
     from: 'required',
     to: 'optional',
-    fields: [text('decoration', {suggestions: decorations}), text('gazette', {...optional, help: true})],
+    fields: [text('decoration', {suggestions: decorationNames}), text('gazette', {...optional, help: true})],
     says: {what: ['decoration'], beside: ['gazette']},
   },
   {

@@ -14,28 +14,30 @@ export type TableField = ColumnField | 'wholeName' | 'besideName'
 
 const day = '(?:วัน|วันที่|วดป|วันเดือนปี)?(?:ที่)?'
 
-/** Everyday headings, for all tables about people and posts. */
+/** Everyday headings, for all tables about people and posts. Those with an underscore are DPIS's (DX-05). */
 export const everydayHeadings = {
   nationalId: [
     /^(?:หมาย)?(?:เลข|รหัส)?(?:ที่)?(?:บัตร)?(?:ประจำตัว)?(?:บัตร)?(?:ประชาชน|ปชช)$/,
     'เลขบัตร',
     'เลข 13 หลัก',
     /^(?:national|citizen)id|^idcard|^[cp]id$/,
+    'per_cardno',
   ],
-  title: ['คำนำหน้าชื่อ', 'คำนำหน้านาม', 'คำนำ', 'ยศ/คำนำหน้า', 'คำนำหน้า/ยศ', 'prefix', 'title'],
-  firstName: ['ชื่อตัว', 'ชื่อจริง', 'first name', 'given name', 'name'],
-  surname: ['สกุล', 'ชื่อสกุล', 'last name', 'surname', 'family name'],
+  title: ['คำนำหน้าชื่อ', 'คำนำหน้านาม', 'คำนำ', 'ยศ/คำนำหน้า', 'คำนำหน้า/ยศ', 'prefix', 'title', 'prename_th', 'pn_name'],
+  firstName: ['ชื่อตัว', 'ชื่อจริง', 'first name', 'given name', 'name', 'per_name'],
+  surname: ['สกุล', 'ชื่อสกุล', 'last name', 'surname', 'family name', 'per_surname'],
   wholeName: [
     /^(?:ยศ|คำนำหน้า)?ชื่อ(?:ตัว)?(?:และ)?(?:นาม|ชื่อ)?สกุล(?:เลข\S*ประชาชน|(?:ผู้\S*)?ตำแหน่ง)?$/,
     'รายชื่อ',
     /^(?:ชื่อ)?ผู้(?:ครอง|ดำรง)ตำแหน่ง$/,
     'full name',
   ],
-  birthDate: [new RegExp(`^${day}เกิด(?:เมื่อ|วันที่)?$`), /^(?:dateofbirth|birth(?:date|day)|dob)$/],
+  birthDate: [new RegExp(`^${day}เกิด(?:เมื่อ|วันที่)?$`), /^(?:dateofbirth|birth(?:date|day)|dob)$/, 'per_birthdate'],
   enteredOn: [
     new RegExp(`^${day}(?:บรรจุ(?:เมื่อ|แต่งตั้ง|ครั้งแรก)?|(?:บรรจุ|เริ่ม)?(?:เข้า)?รับราชการ)$`),
     new RegExp(`^${day}(?:เริ่ม|เข้า)(?:ปฏิบัติ|ทำ)?งาน$`),
     /^(?:start|hire|entry)date$|^dateofentry$/,
+    'per_startdate',
   ],
   personnelType: [
     'ประเภทเจ้าหน้าที่',
@@ -46,8 +48,10 @@ export const everydayHeadings = {
     'personnel type',
     'staff type',
     'employee type',
+    'pertype_name',
+    'pertype',
   ],
-  positionNumber: ['ตำแหน่งเลขที่', 'เลขตำแหน่ง', 'เลขประจำตำแหน่ง', 'เลขที่อัตรา', /^pos(?:ition|t)(?:no|number)$/],
+  positionNumber: ['ตำแหน่งเลขที่', 'เลขตำแหน่ง', 'เลขประจำตำแหน่ง', 'เลขที่อัตรา', /^pos(?:ition|t)(?:no|number)$/, 'pos_no'],
   positionTitle: [
     'ชื่อตำแหน่ง',
     /^(?:ชื่อ)?ตำแหน่ง(?:ใน|ทาง)?สายงาน$/,
@@ -56,9 +60,17 @@ export const everydayHeadings = {
     /^ตำแหน่ง(?:และ)?ระดับ$/,
     'position',
     'job title',
+    'pl_name',
   ],
   positionType: ['ตำแหน่งประเภท', 'ประเภท', 'position type'],
-  positionLevel: ['ระดับตำแหน่ง', 'ระดับปัจจุบัน', /^ประเภท(?:และ)?ระดับ(?:ตำแหน่ง)?$/, 'level'],
+  positionLevel: [
+    'ระดับตำแหน่ง',
+    'ระดับปัจจุบัน',
+    /^ประเภท(?:และ)?ระดับ(?:ตำแหน่ง)?$/,
+    'level',
+    'levelname_th',
+    'per_level_name',
+  ],
   unit: [
     'ชื่อหน่วยงาน',
     /^หน่วยงาน(?:ที่|ต้น)?สังกัด$|^สังกัดหน่วยงาน$/,
@@ -70,9 +82,10 @@ export const everydayHeadings = {
     'office',
     'agency',
     'unit',
+    'org_name',
   ],
-  group: [/^(?:กลุ่มงาน|กลุ่ม|ฝ่าย)(?:กลุ่ม|ฝ่าย|งาน){0,2}$/, 'group', 'section'],
-  salary: ['เงินเดือนปัจจุบัน', 'อัตราเงินเดือน', /^(?:อัตรา)?เงินเดือน(?:ค่าจ้าง|ค่าตอบแทน)+$/, 'salary'],
+  group: [/^(?:กลุ่มงาน|กลุ่ม|ฝ่าย)(?:กลุ่ม|ฝ่าย|งาน){0,2}$/, 'group', 'section', 'org_name1'],
+  salary: ['เงินเดือนปัจจุบัน', 'อัตราเงินเดือน', /^(?:อัตรา)?เงินเดือน(?:ค่าจ้าง|ค่าตอบแทน)+$/, 'salary', 'per_salary'],
   positionSince: [new RegExp(`^${day}(?:ดำรง|เข้าสู่|เข้ารับ)ตำแหน่ง(?:ปัจจุบัน)?(?:เมื่อ|ตั้งแต่)?$`)],
   education: ['วุฒิการศึกษาสูงสุด', 'วุฒิ', 'คุณวุฒิ', 'การศึกษา', 'ระดับการศึกษา', 'education'],
   phone: [
@@ -82,7 +95,7 @@ export const everydayHeadings = {
     /^(?:tel|(?:tele)?phone|mobile)$/,
   ],
   email: ['อีเมล์', 'อีเมลล์', 'e-mail', 'e-mail address', 'ที่อยู่อีเมล'],
-  status: ['สถานะการปฏิบัติงาน', 'สถานะการปฏิบัติราชการ', 'สถานะปัจจุบัน', 'สถานภาพ', 'status'],
+  status: ['สถานะการปฏิบัติงาน', 'สถานะการปฏิบัติราชการ', 'สถานะปัจจุบัน', 'สถานภาพ', 'status', 'per_status'],
 } satisfies Record<ColumnField | 'wholeName', Column['also']>
 
 type Split = NonNullable<Column<TableField>['split']>

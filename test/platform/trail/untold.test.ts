@@ -36,6 +36,8 @@ const untold: Reasons = {
   'is personal data of an applicant, which the trail would keep for ever':
     'dataRequest.applicant dataRequest.contact dataRequest.words dataRequest.identifiedBy dataRequest.answer',
   'is told as the name of the activity': 'processingActivity.code',
+  'is what a comparison found; each decision is told with the name and the field': 'difference.*',
+  'is told as the number of lines of an order that were keyed': 'keyedLine.*',
   'is encrypted': 'permissionRequest.contactSealed',
   'is known when the last piece of a new file is written': 'file.sha256',
   'would tell the whole committee whom a secret matter concerns': 'agendaOffer.concerned',

@@ -1,8 +1,10 @@
 // Undoes an order: its dated rows are no longer valid, and the files show again what was true before. That is possible
 // while no later change rests on it.
+
 import {inBatches} from '../../../platform/db/batches.ts'
 import type {Reader, Writer} from '../../../platform/db/database.ts'
 import type {Work} from '../../../platform/work.ts'
+import {keyAnew} from '../../liaison/keying.store.ts'
 import {supersedeCircumstances} from '../../official/judged/judged.past.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {happened} from '../../official/official.actions.ts'
@@ -39,6 +41,10 @@ export async function undoOrder(work: Work, {id}: OrderTable, by: OrderTable): P
 export async function takeBack(work: Work, lines: readonly OrderLineTable[], reason: string) {
   const ids = lines.map(({officialId}) => officialId)
   const held = await officialsHeld(work.db, ids)
+  await keyAnew(
+    work.db,
+    lines.map(({id}) => id),
+  )
   await undoRenewals(work, lines, reason, held)
   await undoTransfers(work, lines, reason, held)
   const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)

@@ -1,0 +1,98 @@
+import {z} from 'zod'
+import {decorationNames, lockProvince, provinceOfUnit, recordDecorations, serviceMedal} from '../../personnel/index.ts'
+import {can, canSome} from '../../platform/access/ability.ts'
+import type {Ctx} from '../../platform/http/context.ts'
+import {choice, requiredText, thaiDate} from '../../platform/http/fields.ts'
+import {nothingElse, readTicks, tickedAmong} from '../../platform/http/tick-page.ts'
+import {forbidden, invalid, invalidField, notFound} from '../../platform/refusal.ts'
+import type {Day} from '../../platform/thai/day.ts'
+import type {Caller, Work} from '../../platform/work.ts'
+import {type Proposal, proposals} from './decoration.ts'
+import {type Listed, listOf, thisYear, type View} from './list.ts'
+import {holds, usualName} from './reach.ts'
+
+/** Nobody acts on his own. */
+export const mayActOn = ({ability, actor}: Pick<Caller, 'ability' | 'actor'>, {career}: Listed): boolean =>
+  career.id !== actor.officialId && can(ability, 'keep', 'DecorationProposal', career)
+
+type Body = Ctx['state']['body']
+
+/** `within` narrows the list as it was shown. */
+export type Which = {year: number; view: View; within?: (row: Listed) => boolean}
+
+const byHand = z.object({decoration: choice(decorationNames), ground: requiredText(1000)})
+const dropping = z.object({whyDropped: requiredText(1000)})
+const sending = z.object({letter: requiredText(100), sentOn: thaiDate()})
+const announcing = z.object({gazette: requiredText(200), grantedOn: thaiDate()})
+
+/** Takes the ticked rows of one view a step further, all or none. @returns how many @throws Refusal */
+export async function advance(work: Work, {year, view, within = () => true}: Which, body: Body): Promise<number> {
+  if (!canSome(work.ability, 'keep', 'DecorationProposal')) throw forbidden()
+  let count = 0
+  async function ticked<S extends z.ZodType>(schema: S) {
+    const {ticks, ...given} = readTicks(schema, body)
+    await lockProvinces(work)
+    const listed = await listOf(work.db, work.ability, year, work.today)
+    const rows = tickedAmong(
+      listed.filter((row) => row.view === view && within(row) && mayActOn(work, row)),
+      ticks,
+    )
+    count = rows.length
+    return [rows, given as z.output<S>] as const
+  }
+  const isUnderWay = view === 'proposed' || view === 'sent'
+  if (isUnderWay && body.step === 'drop') await change(work, ...(await ticked(dropping)), 'dropped')
+  else if (view === 'reach') await propose(work, year, (await ticked(nothingElse))[0], null)
+  else if (view === 'not') await propose(work, year, ...(await ticked(byHand)))
+  else if (view === 'proposed') await send(work, ...(await ticked(sending)))
+  else if (view === 'sent') await announce(work, year, ...(await ticked(announcing)))
+  else if (view === 'dropped')
+    for (const row of (await ticked(nothingElse))[0]) await proposals.remove(work, row.proposal!)
+  else throw notFound()
+  return count
+}
+
+/** Two who act on one list do so one after the other. */
+async function lockProvinces({db, actor}: Work): Promise<void> {
+  const units = actor.grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId) || [])
+  const provinces = await Promise.all(units.map((id) => provinceOfUnit(db, id)))
+  for (const id of new Set(provinces.sort())) await lockProvince(db, id)
+}
+
+async function propose(work: Work, year: number, rows: Listed[], given: z.output<typeof byHand> | null) {
+  const problems = rows.flatMap(({career, family}) => {
+    const isOther = (given?.decoration === serviceMedal) !== (family === 'medal')
+    const key = given && (isOther ? 'otherFamily' : holds(career, given.decoration) && 'held')
+    return key ? {field: '', message: {key: `decoration.problem.${key}`, values: {name: career.name}}} : []
+  })
+  if (problems.length > 0) throw invalid(problems)
+  const made = rows.map(({career: {id: officialId, unitId}, family, decoration}) => ({
+    ...{unitId, officialId, year, family, state: 'proposed' as const},
+    ...(given ?? {decoration: decoration ?? ''}),
+  }))
+  await proposals.addAll(work, made, 'proposed')
+}
+
+async function change(work: Work, rows: Listed[], given: Partial<Proposal>, state: Proposal['state']) {
+  for (const {proposal} of rows) await proposals.change(work, proposal!, {...given, state}, state)
+}
+
+function assertPast({today}: Work, field: string, day: Day): void {
+  if (day > today) throw invalidField(field, 'decoration.problem.notYet')
+}
+
+async function send(work: Work, rows: Listed[], given: z.output<typeof sending>): Promise<void> {
+  assertPast(work, 'sentOn', given.sentOn)
+  await change(work, rows, given, 'sent')
+}
+
+/** The gazette writes the entry in each file, unless somebody has typed it there already. */
+async function announce(work: Work, year: number, rows: Listed[], given: z.output<typeof announcing>): Promise<void> {
+  assertPast(work, 'grantedOn', given.grantedOn)
+  if (thisYear(given.grantedOn) < year) throw invalidField('grantedOn', 'decoration.problem.beforeYear', {year})
+  await change(work, rows, given, 'announced')
+  const granted = rows
+    .filter(({career, decoration}) => !career.decorations.some(({name}) => usualName(name) === decoration))
+    .map(({career: {id, unitId}, decoration}) => ({official: {id, unitId}, decoration: decoration ?? ''}))
+  await recordDecorations(work, granted, given.grantedOn, given.gazette)
+}

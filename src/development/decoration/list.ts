@@ -1,0 +1,48 @@
+// The list of a year: who was proposed and how far that is, and what the table says of all others.
+import {type Career, careersFor} from '../../personnel/index.ts'
+import type {Ability} from '../../platform/access/ability.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import type {Message} from '../../platform/refusal.ts'
+import {buddhistOffset, type Day, yearOf} from '../../platform/thai/day.ts'
+import {proposalsOfYear} from './decoration.store.ts'
+import {type Family, type Proposal, states} from './decoration.ts'
+import {medalFor, orderFor, termsOf} from './reach.ts'
+
+export const views = ['reach', 'not', ...states] as const
+export type View = (typeof views)[number]
+
+/** `why` of a proposal under way: what has come to stand against it. */
+export type Listed = {
+  id: string
+  view: View
+  career: Career
+  family: Family
+  decoration: string | null
+  why: Message[]
+  proposal: Proposal | null
+}
+
+export const thisYear = (today: Day): number => yearOf(today) + buddhistOffset
+
+/** Today's files say nothing of earlier years than the last, whose gazette may still be to come. */
+export const isJudged = (year: number, today: Day): boolean => Math.abs(year - thisYear(today)) <= 1
+
+export async function listOf(db: Reader, ability: Ability, year: number, today: Day): Promise<Listed[]> {
+  const [careers, made] = await Promise.all([careersFor(db, ability), proposalsOfYear(db, year)])
+  const byKey = new Map(made.map((each) => [`${each.officialId}-${each.family}`, each]))
+  const terms = isJudged(year, today) ? termsOf(year) : null
+  return careers.flatMap((career) =>
+    (['order', 'medal'] as const).flatMap((family): Listed[] => {
+      const id = `${career.id}-${family}`
+      const proposal = byKey.get(id) ?? null
+      const verdict = terms && (family === 'order' ? orderFor : medalFor)(career, terms)
+      if (proposal) {
+        const isUnderWay = proposal.state === 'proposed' || proposal.state === 'sent'
+        const why = isUnderWay && verdict?.decoration === null && proposal.ground === null ? verdict.why : []
+        return [{id, view: proposal.state, career, family, decoration: proposal.decoration, why, proposal}]
+      }
+      if (!verdict || career.stands === 'left') return []
+      return [{id, view: verdict.decoration ? 'reach' : 'not', career, family, ...verdict, proposal}]
+    }),
+  )
+}

@@ -1,0 +1,43 @@
+// A difference in words.
+import type {TickRow} from '../../platform/http/tick-page.ts'
+import type {Lang, Translate} from '../../platform/messages/index.ts'
+import {type AtColumn, saidAt} from '../../platform/table/previewed.ts'
+import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import {isDay} from '../../platform/thai/day.ts'
+import {formatBaht} from '../../platform/thai/money.ts'
+import {levelName, officialAddress} from '../official/official.ts'
+import type {Directory} from '../unit/unit-directory.ts'
+import type {Difference} from './tables.ts'
+
+export type Words = {directory: Directory; lang: Lang; t: Translate}
+
+export function valueWords(about: string, value: string | null, {directory, lang}: Words): string {
+  if (!value) return ''
+  if (about === 'salary') return formatBaht(Number(value))
+  if (about === 'unitId') return directory.get(value)?.label ?? ''
+  if (about === 'positionLevel') return levelName(...(value.split(' ') as [string, string])) ?? ''
+  return isDay(value) ? formatDay(value, lang, 'short') : value
+}
+
+export const byWhom = (name: string | null, day: string | null, t: Translate): string =>
+  name && day ? t('liaison.byWhom', {name, day}) : ''
+
+/** Its cells: what it is about, ours, theirs. Of a row that was not read: its number and why. */
+export function differenceRow(row: Difference, words: Words): TickRow {
+  const {id, name, officialId, about, ours, theirs} = row
+  const {directory, t} = words
+  const who = {
+    id,
+    name: name || t('comparison.nameless'),
+    href: officialId && officialAddress(officialId),
+    under: officialId === null && about === 'unread' ? null : (directory.get(row.unitId)?.label ?? null),
+  }
+  if (about === 'unread') {
+    const problems: AtColumn[] = JSON.parse(theirs ?? '[]')
+    return {...who, cells: [ours ?? '', problems.map((each) => saidAt(each, t)).join(' / ')]}
+  }
+  return {
+    ...who,
+    cells: [t(`comparison.about.${about}`), valueWords(about, ours, words), valueWords(about, theirs, words)],
+  }
+}

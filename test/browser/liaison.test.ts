@@ -1,0 +1,40 @@
+import test from 'ava'
+import {officialIn} from '../support/official-form.ts'
+import {person} from '../support/people.ts'
+import {idOf, office} from '../support/personnel-file.ts'
+import {seededUnits} from '../support/units.ts'
+import {houseFor} from './support.ts'
+
+let cookie = ''
+const house = houseFor({
+  async seed(parts) {
+    const {named} = await seededUnits(parts)
+    await officialIn(parts, 1, named(office).id)
+    cookie = (await person(parts, {roles: ['hr-officer'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
+  },
+})
+
+test.serial('HR compares an export, takes one value over, and ticks the other when it is keyed', async (t) => {
+  const page = await house().holding(cookie)
+  await page.goto('/personnel/liaison')
+  await page.getByRole('link', {name: 'เทียบกับไฟล์จาก DPIS'}).click()
+  await page.getByLabel('DPIS', {exact: true}).check()
+  const buffer = Buffer.from(`per_cardno,per_name,per_surname,per_salary\n${idOf(1)},สมชาย,ใจงาม,24000`)
+  await page.getByLabel('ไฟล์รายการ').setInputFiles({name: 'dpis.csv', mimeType: 'text/csv', buffer})
+  await page.getByRole('button', {name: 'เทียบข้อมูล'}).click()
+  for (const [field, right, said] of [
+    ['นามสกุล', 'ไฟล์ถูกต้อง:', 'แก้ทะเบียนประวัติแล้ว 1'],
+    ['เงินเดือน', 'ทะเบียนถูกต้อง:', 'ในระบบนั้นแล้ว 1'],
+  ] as const) {
+    await page.getByRole('checkbox', {name: field}).check()
+    await page.getByLabel(right).check()
+    await page.getByRole('button', {name: 'บันทึกการตัดสิน'}).click()
+    await page.getByText(said).waitFor()
+  }
+  await page.goto('/')
+  await page.getByRole('link', {name: 'ข้อมูลที่ต้องแก้ใน DPIS'}).click()
+  await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
+  await page.getByRole('button', {name: 'ยืนยันว่าบันทึก'}).click()
+  await page.getByText('ไม่มีรายการที่รอบันทึก').waitFor()
+  t.like(await house().parts.db.selectFrom('official').selectAll().execute(), [{surname: 'ใจงาม', salary: 2_547_000}])
+})
