@@ -26,6 +26,7 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'appraisal-announcement': ['hr-head', (id) => `/appraisal/rounds/${id}/print`],
   'gift-policy': ['official', (id) => `/integrity/gift-policies/${id}/print`],
   'appraisal-honours': ['hr-head', (id) => `/appraisal/rounds/${id}/honours/print`],
+  'pmqa-assessment': ['hr-head', (id) => `/duties/years/${id}/pmqa/print`],
   'duty-evidence': ['hr-head', (id) => `/duties/evidence/${id}`],
   'ethics-report': ['hr-head', (id) => `/duties/ethics/years/${id}/report`],
   'duty-year': ['hr-head', (id) => `/duties/years/${id}/print`],

@@ -7,6 +7,8 @@ import {dutyRecords} from './duty.store.ts'
 import {dutiesAddress, dutySubject} from './duty.ts'
 import {ethicsRecords} from './ethics/ethics.store.ts'
 import {ethicsAddress} from './ethics/ethics.ts'
+import {judgedPmqa} from './pmqa/judged.ts'
+import {pmqaMatter} from './pmqa/pmqa.ts'
 
 export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
 export {type DutyKind, dutiesAddress, dutyAddress, dutySubject} from './duty.ts'
@@ -48,9 +50,13 @@ export const duties: Slice = {
   live: {
     'ethics-code': later(async () => (await import('./ethics/report.ts')).ethicsCode),
     'ethics-report': later(async () => (await import('./ethics/report.ts')).ethicsReport),
+    'pmqa-score': later(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
   },
+  judged: [judgedPmqa],
+  papers: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaPaper},
   sends: async () => [
     (await import('./ethics/report.ts')).reportPaper,
+    (await import('./pmqa/pmqa.paper.ts')).pmqaDocument,
     (await import('./evidence/live.ts')).evidencePaper,
     (await import('./year/year.paper.ts')).yearPaper,
   ],

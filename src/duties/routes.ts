@@ -7,6 +7,8 @@ import {evidenceRoutes} from './evidence/evidence.routes.ts'
 import {itemRoutes} from './item/item.routes.ts'
 import {itemFormRoutes} from './item/item-form.routes.ts'
 import {overviewRoutes} from './overview.routes.ts'
+import {answerRoutes} from './pmqa/answer.routes.ts'
+import {assessmentRoutes} from './pmqa/assessment.routes.ts'
 import {yearRoutes} from './year/year.routes.ts'
 import {yearFormRoutes} from './year/year-form.routes.ts'
 
@@ -24,5 +26,6 @@ export const routes: DefinePages = (router, parts) => {
 
   // openness
 
-  // PMQA
+  assessmentRoutes(router, parts)
+  answerRoutes(router, parts)
 }

@@ -17,6 +17,11 @@ import {indicatorsAddress} from './indicator/result.ts'
 import {appraisalsAddress, roundMatter, roundSubject} from './round/round.ts'
 
 export {gapsIn, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
+export {optionalDecimal} from './decimal-field.ts'
+export {indicatorAddress} from './indicator/result.ts'
+
+export const yearlyIndicators = later(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)
+export const reportYearlyResult = later(async () => (await import('./indicator/yearly.actions.ts')).reportYearlyResult)
 
 export const performance: Slice = {
   name: 'performance',

@@ -24,6 +24,7 @@ const untold: Reasons = {
     'auditable.assessors riskAssessment.things riskAssessment.stamp riskAssessment.assessed riskAssessment.frozenAt ' +
     'register.lastNumber official.positionId meeting.members meeting.present',
   'is told when the change to the agreement is drafted': 'indicator.targets',
+  'is told as the overall score; of an action, by what it demands': 'pmqaAssessment.marks dutyItem.more',
   'is told as the last day, which is the day before': 'committeeMember.endedOn',
   'is told by the event of the signature': 'decisionStep.signature decisionStep.mandateId decisionStep.onPaper',
   'is told in words, together with others':

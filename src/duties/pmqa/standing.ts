@@ -1,0 +1,97 @@
+// How a year stands: what its list asks, which check points are met, and the scores that follow.
+import {z} from 'zod'
+import type {DutyTable, EvidenceTable, ItemTable} from '../duty.ts'
+import {type AnswerTable, type AssessmentTable, answerParts, type Claims, type Stage} from './pmqa.ts'
+import {type Count, exact, hundredths, itemScore, type Level, totalsOf} from './score.ts'
+
+const words = z.string().trim().min(1).max(500)
+const whole = z.int().min(0).max(10_000)
+
+const formula = z.object({
+  categories: z.array(words).min(1),
+  levels: z
+    .array(z.object({name: words, worth: whole, gated: z.boolean(), from: whole, indicator: whole}))
+    .min(1)
+    .refine((all) => all.every(({from}, at) => from > (all[at - 1]?.from ?? -1))),
+})
+
+/** `points`: those of each level. `pages`: live pages that are offered as their evidence. */
+const criterion = z.object({
+  category: z.int().min(1),
+  points: z.array(z.array(words).min(1).max(20)),
+  pages: z.array(words).default([]),
+})
+
+/** All that the scores follow from. */
+export type Marks = {
+  categories: string[]
+  levels: Level[]
+  items: {code: string; title: string; category: number; counts: Count[]}[]
+}
+
+/** `given`: hundredths by code, which stand in place of what the check points give. */
+export function scoresOf({levels, items}: Marks, given: Readonly<Record<string, number>> = {}) {
+  const other = new Map(Object.entries(given))
+  const scored = items.map(({code, category, counts}) => {
+    const score = other.get(code)
+    return {code, category, score: score === undefined ? itemScore(levels, counts) : exact(score, 100)}
+  })
+  return {...totalsOf(scored), items: new Map(scored.map(({code, score}) => [code, hundredths(score)]))}
+}
+
+/** For an item of the plan: the code of the item whose gap it closes. */
+export const gapOf = ({listed, more}: ItemTable): string | null => (listed ? null : (JSON.parse(more).gap ?? null))
+
+export type Rows = {
+  assessment: AssessmentTable | undefined
+  items: ItemTable[]
+  answers: AnswerTable[]
+  /** Without what was withdrawn. */
+  evidence: EvidenceTable[]
+}
+
+function askedOf(item: ItemTable, {category, points, pages}: z.output<typeof criterion>, rows: Rows) {
+  const answer = rows.answers.find(({itemId}) => itemId === item.id)
+  const evidence = rows.evidence.filter(({itemId}) => itemId === item.id)
+  const claims = new Map(Object.entries(JSON.parse(answer?.claims ?? '{}') as Claims))
+  const checks = points.map((level) =>
+    level.map((point) => ({point, claimed: claims.has(point), by: evidence.find(({id}) => id === claims.get(point))})),
+  )
+  const counts = checks.map((level) => ({done: level.filter(({by}) => by).length, all: level.length}))
+  const complete = evidence.length > 0 && answerParts.every((part) => answer?.[part])
+  return {item, category, pages, answer, evidence, checks, counts, complete}
+}
+
+export type Asked = ReturnType<typeof askedOf>
+
+/** `wrong`: the places at which the year's list does not say what scoring needs. */
+export function standingOf(duty: DutyTable, rows: Rows) {
+  const read = formula.safeParse(JSON.parse(duty.more))
+  const {categories, levels} = read.data ?? {categories: [], levels: []}
+  const [asked, wrong]: [Asked[], string[]] = [[], read.success ? [] : ['more']]
+  for (const item of rows.items.filter(({listed, state}) => listed === 1 && state !== 'dropped')) {
+    const {data} = criterion.safeParse(JSON.parse(item.more))
+    if (data && data.category <= categories.length && data.points.length === levels.length)
+      asked.push(askedOf(item, data, rows))
+    else wrong.push(item.code)
+  }
+  const items = asked.map(({item: {code, title}, category, counts}) => ({code, title, category, counts}))
+  const [now, {assessment}] = [{categories, levels, items}, rows]
+  const marks: Marks = assessment?.marks ? JSON.parse(assessment.marks) : now
+  const plan = rows.items.filter(gapOf)
+  const stored = assessment?.state ?? 'profile'
+  const stage: Stage = stored === 'assessed' && plan.length > 0 ? 'plan-running' : stored
+  const [own, supported] = [scoresOf(marks), scoresOf(now)]
+  const assessed = assessment?.assessorScores ? scoresOf(marks, JSON.parse(assessment.assessorScores)) : null
+  return {
+    ...{duty, assessment, stage, asked, wrong, plan, marks, own, supported, assessed},
+    levels,
+    /** The score that counts. */
+    final: assessed ?? own,
+    /** Codes of items whose reviewed score is more than their check points give by now. */
+    pastGate: [...own.items].flatMap(([code, score]) => (score > (supported.items.get(code) ?? 0) ? [code] : [])),
+    incomplete: asked.flatMap(({item, complete}) => (complete ? [] : [item.code])),
+  }
+}
+
+export type Standing = ReturnType<typeof standingOf>

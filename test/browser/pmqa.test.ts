@@ -1,0 +1,61 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {seedProvince} from '../../src/demo/province.ts'
+import {houseFor} from './support.ts'
+import {fillIn, follow} from './typing.ts'
+
+const house = houseFor({seed: seedProvince})
+
+async function decided(page: Page, outcome: string): Promise<void> {
+  await page.goto('/decisions')
+  await page.locator('tbody tr', {hasText: 'PMQA'}).getByRole('link').first().click()
+  await page.locator(`[name=outcome][value=${outcome}]`).check()
+  await page.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
+  await page.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
+}
+
+test.serial('a working group takes PMQA from profile to score and plan', async (t) => {
+  const [hr, owner] = [await house().as('hr-officer'), await house().as('unit-head')]
+  const accounts = house().parts.db.selectFrom('account').select('id')
+  const {id: ownerId} = await accounts.where('accountName', '=', 'unit-head').executeTakeFirstOrThrow()
+  await hr.goto('/duties/years/new')
+  await fillIn(hr, {kind: 'pmqa'})
+  const year = new URL(hr.url()).pathname
+  await follow(hr, '/pmqa/profile')
+  await fillIn(hr, {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})
+  await follow(hr, '/pmqa/owners')
+  await fillIn(hr, {'category-1': ownerId})
+
+  await owner.goto('/')
+  await owner.getByText(/^หลัง .* รายการ/).click()
+  await owner.getByRole('link', {name: /1\.1 ระบบการนำองค์การ/}).click()
+  await follow(owner, '/file')
+  await fillIn(owner, {title: 'คำสั่งคณะทำงาน'}, 'คำสั่ง.pdf')
+  await follow(owner, '/pmqa/answer')
+  for (const at of [0, 1, 2, 4]) await owner.locator('select[name^=point-]').nth(at).selectOption({index: 1})
+  const texts = {approach: 'กำหนดทิศทางร่วมกัน', deployment: 'สื่อสารทุกอำเภอ', outcome: 'บุคลากรรับรู้ร้อยละ 90'}
+  await fillIn(owner, {...texts, ties: 'mission', done: 'yes'})
+  await owner.locator('#pmqa-points').getByText('350.00').waitFor()
+  await owner.getByText('ผ่าน แต่ยังไม่นับคะแนน').waitFor()
+
+  await hr.reload()
+  await follow(hr, '/pmqa/gap')
+  await fillIn(hr, {action: 'ทบทวนทิศทางประจำปี', dueOn: '30/9/2570'})
+  await hr.goto(year)
+  await follow(hr, '/pmqa/review')
+  await fillIn(hr, {note: 'คณะทำงานเห็นชอบ'})
+  await decided(await house().as('head-of-office'), 'agree')
+  await decided(await house().as('governor'), 'approve')
+  await hr.reload()
+  await follow(hr, '/pmqa/submission')
+  await fillIn(hr, {})
+  await follow(hr, '/pmqa/assessor')
+  await fillIn(hr, {'score-1': '280'})
+  await hr.getByRole('heading', {name: 'คะแนนรวม 10.00'}).waitFor()
+  t.regex(await hr.locator('.way-current').innerText(), /ทำตามแผน/)
+
+  await owner.goto('/')
+  await owner.getByText(/^หลัง .* รายการ/).click()
+  await owner.getByRole('link', {name: /ทบทวนทิศทางประจำปี/}).click()
+  await owner.getByText('ปิดช่องว่างของข้อ 1.1: ผู้บริหารทบทวนผลและปรับทิศทางทุกปี').first().waitFor()
+})
