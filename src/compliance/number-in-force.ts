@@ -69,7 +69,7 @@ export async function namedNumbers<Name extends string>(
 }
 
 /** All numbers of a rule over time, for a slice that knows no rules. @throws Error when there is no such rule */
-export async function lawNumbers(parts: Pick<Parts, 'db' | 'slices'>, id: string): Promise<LawNumbers> {
+export async function lawNumbers(parts: Pick<Parts, 'slices'> & {db: Reader}, id: string): Promise<LawNumbers> {
   const rule = catalogueOf(parts).rules.get(id)
   if (!rule) throw new Error(`no rule ${id}`)
   const {instrument, certainty} = rule.citation

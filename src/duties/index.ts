@@ -7,6 +7,7 @@ import {dutyRecords} from './duty.store.ts'
 import {dutiesAddress, dutySubject} from './duty.ts'
 import {ethicsRecords} from './ethics/ethics.store.ts'
 import {ethicsAddress} from './ethics/ethics.ts'
+import {openness} from './openness/index.ts'
 import {judgedPmqa} from './pmqa/judged.ts'
 import {pmqaMatter} from './pmqa/pmqa.ts'
 
@@ -42,12 +43,16 @@ export const duties: Slice = {
   records: {
     ...dutyRecords,
     ...ethicsRecords,
+    ...openness.records,
   },
+  door: openness.door,
   tiles: later(async () => (await import('./my-work.ts')).laggingTiles),
-  tasks: async (...asked) => (await Promise.all([itemTasks(...asked), adviceTasks(...asked)])).flat(),
+  tasks: async (...asked) =>
+    (await Promise.all([itemTasks(...asked), adviceTasks(...asked), openness.tasks(...asked)])).flat(),
   firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),
   panels: async (parts, caller, of, lang) => (of.subject === 'Official' ? breachPanel(parts, caller, of, lang) : []),
   live: {
+    ...openness.live,
     'ethics-code': later(async () => (await import('./ethics/report.ts')).ethicsCode),
     'ethics-report': later(async () => (await import('./ethics/report.ts')).ethicsReport),
     'pmqa-score': later(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),

@@ -6,6 +6,7 @@ import {ethicsYearRoutes} from './ethics/year.routes.ts'
 import {evidenceRoutes} from './evidence/evidence.routes.ts'
 import {itemRoutes} from './item/item.routes.ts'
 import {itemFormRoutes} from './item/item-form.routes.ts'
+import {opennessRoutes} from './openness/routes.ts'
 import {overviewRoutes} from './overview.routes.ts'
 import {answerRoutes} from './pmqa/answer.routes.ts'
 import {assessmentRoutes} from './pmqa/assessment.routes.ts'
@@ -24,7 +25,7 @@ export const routes: DefinePages = (router, parts) => {
   adviceRoutes(router, parts)
   breachRoutes(router, parts)
 
-  // openness
+  opennessRoutes(router, parts)
 
   assessmentRoutes(router, parts)
   answerRoutes(router, parts)

@@ -212,7 +212,7 @@ export type Slice = {
   /**
    * The numbers of a rule, the office's own where it set some, for a lower slice's page. @throws Error: no such rule
    */
-  lawNumbers?(parts: Parts, rule: string): Promise<LawNumbers>
+  lawNumbers?(parts: {db: Reader; slices: Slice[]}, rule: string): Promise<LawNumbers>
   /** Papers that are submitted for a decision, by their matter: `annual-audit-plan`. */
   papers?: Record<string, () => Promise<PaperKind>>
   /** Papers that go out and are kept as they were. */

@@ -41,8 +41,7 @@ export async function openedItem(ctx: Ctx, parts: Parts, action: Action = 'read'
   return {...read, item, above: [...read.above, {label: item.code, href: itemAddress(item.id)}]}
 }
 
-export const sectionsOf = ({main = [], aside = [], ways = []}: Section = {}, own: Section['ways'] = []) => ({
-  sections: {main, aside},
-  next: [...ways, ...own].filter(({next}) => next),
-  otherWays: [...ways, ...own].filter(({next}) => !next),
-})
+export function sectionsOf({main = [], aside = [], ways = [], leads}: Section = {}, own: Section['ways'] = []) {
+  const all = [...ways, ...own.map((way) => (leads ? {...way, next: false} : way))]
+  return {sections: {main, aside}, next: all.filter(({next}) => next), otherWays: all.filter(({next}) => !next)}
+}

@@ -35,7 +35,7 @@ export const complaintProcedure: LivePage = async ({parts, db, on, t}) => {
 }
 
 export const complaintChannel: LivePage = async ({parts, db, on, t}) => {
-  const isOpen = await reportDoor.isOpen({...parts, db})
+  const isOpen = (await readSetting(db, 'report.open', on)) === 'on'
   const values = {
     office: await readSetting(db, 'office.name', on),
     closesAt: await readSetting(db, 'office.closesAt', on),

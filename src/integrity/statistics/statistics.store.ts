@@ -42,9 +42,7 @@ async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{doc
         where('officialId', 'in', counting.select('officialId')),
       ]),
     )
-  const dockets = db
-    .selectFrom('docket')
-    .where('docket.id', 'not in', closed)
+  const dockets = db.selectFrom('docket').where('docket.id', 'not in', closed)
   // a query cannot be the value of a promise
   if ('provinceId' in of) return {dockets: dockets.where('docket.unitId', '=', of.provinceId)}
   return {dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarred(of.ability))}

@@ -14,10 +14,9 @@ type Staff = Awaited<ReturnType<typeof staffOn>>
 const dayOf = ({fiscalYear, on}: LiveAsked): Day => (fiscalYearEnd(fiscalYear) < on ? fiscalYearEnd(fiscalYear) : on)
 
 const byType = (staff: Staff): string[] =>
-  [
-    ...personnelTypes.map((type) => staff.filter(({personnelType}) => personnelType === type).length),
-    staff.length,
-  ].map(formatNumber)
+  [...personnelTypes.map((type) => staff.filter(({personnelType}) => personnelType === type).length), staff.length].map(
+    formatNumber,
+  )
 
 export const structure: LivePage = async (asked) => {
   const {db, provinceId, on, t} = asked
@@ -61,7 +60,7 @@ async function criteria(asked: LiveAsked): Promise<Block[]> {
   if (!ask) throw new Error('no slice knows the law')
   const blocks: Block[] = []
   for (const [name, rule] of Object.entries({probation: 'probation-evaluated', appraisal: 'appraisal-weights'})) {
-    const {periods, instrument} = await ask({...parts, db}, `civil-service/${rule}`)
+    const {periods, instrument} = await ask({slices: parts.slices, db}, `civil-service/${rule}`)
     const {parameters} = periods.findLast(({from}) => from <= dayOf(asked)) ?? periods[0] ?? {}
     const text = t(`yearTold.plan.${name}Text`, {...(parameters as Record<string, number>), instrument})
     blocks.push({heading: t(`yearTold.plan.${name}`), text})
@@ -128,7 +127,10 @@ export const hrReport: LivePage = async (asked) => {
       heading: t('yearTold.report.staff', {day}),
       table: {
         head: [t('yearTold.report.type'), ...personnelTypes, t('yearTold.sum')],
-        rows: [...[...types].map(([type, some]) => [type, ...byType(some)]).sort(), [t('yearTold.sum'), ...byType(staff)]],
+        rows: [
+          ...[...types].map(([type, some]) => [type, ...byType(some)]).sort(),
+          [t('yearTold.sum'), ...byType(staff)],
+        ],
       },
     },
     {

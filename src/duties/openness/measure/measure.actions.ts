@@ -1,0 +1,14 @@
+import {lockProvince} from '../../../personnel/index.ts'
+import {conflict} from '../../../platform/refusal.ts'
+import type {Given} from '../../../platform/with-events.ts'
+import type {Work} from '../../../platform/work.ts'
+import {resultOf, resultSubject, results} from './measure.ts'
+
+/** `version` is 0 for who saw none. @throws Refusal forbidden; conflict: somebody else has written meanwhile */
+export async function recordResult(work: Work, given: Given<'itaResult'>, version: number): Promise<void> {
+  work.require('keep', resultSubject, given)
+  await lockProvince(work.db, given.unitId)
+  const there = await resultOf(work.db, given.unitId, given.fiscalYear)
+  if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})
+  await results.put(work, there, given, there ? 'changed' : 'added')
+}
