@@ -49,6 +49,8 @@ const kinds = [
   '/decisions/:id/print',
   '/integrity/dockets/:id/cover',
   '/integrity/dockets/:id/steps/:step/paper',
+  '/integrity/gift-policies/:id/print',
+  '/integrity/gifts/:id/print',
   '/integrity/items/:item/steps/:step/paper',
   '/integrity/statistics/print',
   '/meetings/:id/attendance',
@@ -98,7 +100,7 @@ const readers = {
     '/personnel/officials/retirements',
     '/personnel/orders',
   ],
-  'hr-head': ['/integrity/cases'],
+  'hr-head': ['/integrity/cases', '/integrity/gifts', '/integrity/gift-policies'],
   secretary: ['/'],
 }
 
