@@ -1,5 +1,6 @@
 // Every page one can come to by following links from the first.
 import type {APIRequestContext} from 'playwright-core'
+import {doorsOf, routesBehind} from '../../src/platform/http/doors.ts'
 import {publicRoutesOf, routesOf} from '../../src/platform/http/slice-routes.ts'
 import type {Parts} from '../../src/platform/slice.ts'
 import {meant} from '../support/html.ts'
@@ -11,6 +12,7 @@ export type Place = {address: string; pattern: string; status: number; html: str
 async function routeFinder(parts: Parts): Promise<(path: string) => string> {
   const router = publicRoutesOf(parts)
   router.stack.push(...(await routesOf(parts)).stack)
+  for (const door of doorsOf(parts)) router.stack.push(...(await routesBehind(door, parts)).stack)
   return (path) => String(router.match(path, 'GET').pathAndMethod[0]?.path ?? `nowhere: ${path}`)
 }
 

@@ -17,6 +17,7 @@ export const own = [
   'list-tools',
   'lists',
   'number-table',
+  'open',
   'record',
   'tiles',
   'notices',

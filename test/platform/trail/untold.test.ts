@@ -23,6 +23,7 @@ const untold: Reasons = {
   'follows from other records':
     'auditable.assessors riskAssessment.things riskAssessment.stamp riskAssessment.assessed riskAssessment.frozenAt ' +
     'register.lastNumber official.positionId meeting.members meeting.present',
+  'names the live pages that its kept copy holds': 'disclosure.pages',
   'is told when the change to the agreement is drafted': 'indicator.targets',
   'is told as the overall score; of an action, by what it demands': 'pmqaAssessment.marks dutyItem.more',
   'is told as the last day, which is the day before': 'committeeMember.endedOn',
