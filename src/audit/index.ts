@@ -42,6 +42,7 @@ export {type ConductRecords, type RecordLink, recordLinks} from './conduct/recor
 export {actingOn} from './demo/acting.ts'
 export {completedEngagements, engagementsById, type ToldEngagement} from './engagement/completed.store.ts'
 export {engagementAddress, engagementsAddress} from './engagement/engagement.ts'
+export {levelOf, levelsFrom} from './matrix/matrix.ts'
 export {memorandum} from './memorandum.ts'
 export {ownAuditUnit, ownAuditUnits} from './own-unit.ts'
 export {drawSample, hashOfLines} from './paper/sample.ts'

@@ -1,6 +1,45 @@
 // Internal control and risk management: what agencies assess, auditors review and the governor certifies.
+import {dutySubject} from '../duties/index.ts'
+import {canSome} from '../platform/access/ability.ts'
+import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
+import {abilities} from './abilities.ts'
+import {assessments} from './assessment/assessment.store.ts'
+import {assessmentSubject, controlAddress, matters, reportSubject} from './control.ts'
+import {judgedPlan, judgedReport} from './judged.ts'
+import {plans} from './plan/plan.store.ts'
+import {reports, reviews} from './report/report.store.ts'
+
+const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
 
 export const control: Slice = {
   name: 'control',
+  abilities,
+  pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  nav: [
+    {
+      label: 'control.nav',
+      href: controlAddress,
+      icon: 'clipboard',
+      seldom: (ability) => !canSome(ability, 'keep', reportSubject),
+      shows: (ability) => canSome(ability, 'read', assessmentSubject),
+    },
+  ],
+  records: {...reports.record, ...reviews.record, ...assessments.record, ...plans.record},
+  judged: [judgedReport, judgedPlan],
+  tasks: later(async () => (await import('./my-work.ts')).tasks),
+  panels: async (parts, caller, of, lang) =>
+    of.subject === dutySubject ? (await import('./overview.page.ts')).yearPanels(parts, caller, of, lang) : [],
+  live: Object.fromEntries(live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])])),
+  papers: {
+    [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificatePaper,
+    [matters.plan]: async () => (await import('./plan/plan.paper.ts')).planPapers.plan,
+    [matters.results]: async () => (await import('./plan/plan.paper.ts')).planPapers.results,
+  },
+  sends: async () => [
+    (await import('./assessment/assessment.paper.ts')).assessmentSheet,
+    ...Object.values((await import('./report/report.paper.ts')).reportSheets),
+    ...Object.values((await import('./plan/plan.paper.ts')).planSheets),
+  ],
+  demo: async (parts) => (await import('./demo.ts')).demo(parts),
 }

@@ -1,3 +1,25 @@
-import type {May} from './addresses.ts'
+import type {May, Who} from './addresses.ts'
 
-export const controlAddresses: Record<string, May> = {}
+const keeps: Who[] = ['control-secretary']
+const audits: Who[] = ['chief-auditor', 'auditor', 'auditor-2']
+const heads: Who[] = ['unit-head', 'head-of-office']
+const oversees: Who[] = [...keeps, ...audits, 'governor', 'deputy-governor', 'head-of-office']
+const all: Who[] = [...oversees, 'unit-head']
+
+const pages = (may: May, ...paths: string[]) => paths.map((path) => [`GET /duties/control${path}`, may] as const)
+const forms = (may: May, under: string, ...paths: string[]) =>
+  paths.flatMap((path) => ['GET', 'POST'].map((method) => [`${method} /duties/control/${under}/${path}`, may] as const))
+
+export const controlAddresses: Record<string, May> = Object.fromEntries([
+  ...pages(all, '', '/assessments/:id', '/assessments/:id/print'),
+  ...pages(oversees, '/reports/:id', '/reports/:id/print/:form'),
+  ...pages(oversees, '/plans/:id', '/plans/:id/print', '/plans/:id/results/print'),
+  ...forms(keeps, 'reports', 'new', ':id/call', ':id/merge', ':id/proposal', ':id/sending'),
+  ...forms(audits, 'reports', ':id/review'),
+  ...forms(['chief-auditor'], 'reports', ':id/review/signature'),
+  ...forms(heads, 'assessments/:id', 'components', 'copy', 'submission', 'findings/:finding'),
+  ...forms(heads, 'assessments/:id/rows', 'new', ':row', ':row/removal'),
+  ...forms(keeps, 'assessments', ':id/return'),
+  ...forms(keeps, 'plans', 'new', ':id/proposal', ':id/results', ':id/revision'),
+  ...forms(keeps, 'plans/:id/risks', 'new', ':risk', ':risk/removal', ':risk/result'),
+])

@@ -29,7 +29,7 @@ export {
   text,
 } from './paper.ts'
 export {memo} from './print.page.ts'
-export {postOf} from './signature.ts'
+export {postOf, signatureLines} from './signature.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'
 export {type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'

@@ -26,6 +26,7 @@ export const paperElements: Readonly<Record<string, readonly string[]>> = {
     'memo-line',
     'letter-line',
     'letter-date',
+    'form-name',
     'sign-off',
     'sign-sample',
     'sign-foot',

@@ -137,6 +137,8 @@ function paragraphOf(node: PaperElement, {width, manner, format = {}}: Place): B
     case 'letter-date':
     case 'sign-sample':
       return paragraphs(node, manner, {alignment: AlignmentType.CENTER, spacing: {after: gap}})
+    case 'form-name':
+      return paragraphs(node, manner, {alignment: AlignmentType.RIGHT})
     case 'slip-blank':
       // Word merges equal lines that follow one another into one box unless it is told of the line between them
       return [line({border: {bottom: dotted, between: dotted}, spacing: {before: gap}})]

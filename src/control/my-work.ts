@@ -1,0 +1,71 @@
+// What waits for an agency, the secretary and the auditors.
+import {namedNumbers} from '../compliance/index.ts'
+import {can, canSome} from '../platform/access/ability.ts'
+import type {Parts, Task} from '../platform/slice.ts'
+import {addDays, type Day} from '../platform/thai/day.ts'
+import {fiscalYearEnd, fiscalYearStart} from '../platform/thai/fiscal-year.ts'
+import type {Caller} from '../platform/work.ts'
+import {owedAssessments} from './assessment/assessment.store.ts'
+import {
+  assessmentAddress,
+  assessmentSubject,
+  planAddress,
+  planSubject,
+  reportAddress,
+  reportSubject,
+  reviewSubject,
+} from './control.ts'
+import {plans} from './plan/plan.store.ts'
+import {reports} from './report/report.store.ts'
+import {daysToSend} from './report/report.ts'
+
+/** The last day on which the report of a year is sent in time. */
+export async function lastDays(parts: Parts): Promise<(fiscalYear: number) => Day> {
+  const law = await namedNumbers(parts, parts.db, {daysToSend})
+  return (year) => addDays(fiscalYearEnd(year), law('daysToSend', fiscalYearEnd(year)))
+}
+
+const task = (
+  what: string,
+  name: string,
+  values: Record<string, string | number>,
+  href: string,
+  dueOn: Day | null,
+) => ({
+  label: {key: `control.task.${what}`},
+  about: {key: `control.name.${name}`, values},
+  href,
+  dueOn,
+})
+
+async function ofAgencies({db}: Parts, {ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'write', assessmentSubject)) return []
+  return (await owedAssessments(db, ability)).map(({id, state, agency, fiscalYear, dueOn}) =>
+    task(state, 'assessment', {agency, fiscalYear}, assessmentAddress(id), dueOn),
+  )
+}
+
+async function ofReports(parts: Parts, {ability}: Caller): Promise<Task[]> {
+  const reviews = canSome(ability, 'write', reviewSubject)
+  if (!reviews && !canSome(ability, 'keep', reportSubject)) return []
+  const waiting = reports
+    .all(parts.db, ability)
+    .where('state', 'in', reviews ? ['merged'] : ['collecting', 'reviewed', 'signed'])
+  const [found, lastDay] = await Promise.all([waiting.execute(), lastDays(parts)])
+  return found
+    .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'keep', reportSubject, it)))
+    .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportAddress(id), lastDay(fiscalYear)))
+}
+
+async function ofPlans({db}: Parts, {ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'keep', planSubject)) return []
+  const found = await plans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
+  return found.flatMap(({id, state, fiscalYear, approvedOn, reportedOn}) => {
+    const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planAddress(id), dueOn)]
+    if (state === 'draft') return about('plan', approvedOn ? null : fiscalYearStart(fiscalYear))
+    return reportedOn ? [] : about('results', fiscalYearEnd(fiscalYear))
+  })
+}
+
+export const tasks = async (parts: Parts, caller: Caller): Promise<Task[]> =>
+  (await Promise.all([ofAgencies, ofReports, ofPlans].map((of) => of(parts, caller)))).flat()
