@@ -19,6 +19,9 @@ export type Reading = {ability: Ability; lang: Lang; t: Translate; today: Day}
 const planTones = {draft: 'neutral', proposed: 'attention', agreed: 'info', done: 'good'}
 const activityTones = {open: 'neutral', running: 'info', done: 'good', moved: 'attention'}
 
+const wordOf = (result: string | null): string =>
+  result === null ? 'individualPlan.fits' : result === 'named' ? 'course.said.participants' : `course.result.${result}`
+
 export const planBadge = ({state}: Plan, t: Translate) => ({
   label: t(`individualPlan.state.${state}`),
   tone: planTones[state],
@@ -111,7 +114,7 @@ export async function planPage(db: Reader, plan: Plan, reading: Reading) {
     courses: courses.map((course) => ({
       label: course.title,
       href: courseAddress(course.id),
-      note: `${periodOf(course, lang)} · ${t(course.result ? `course.result.${course.result}` : 'individualPlan.fits')}`,
+      note: `${periodOf(course, lang)} · ${t(wordOf(course.result))}`,
       tone: course.result === 'passed' ? 'good' : 'info',
     })),
     facts: [
