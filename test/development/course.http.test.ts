@@ -1,4 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
+import {openDuty} from '../../src/duties/index.ts'
+import {system} from '../../src/platform/access/actor.ts'
+import {inWork} from '../../src/platform/work.ts'
 import {appraisalOffice, culture, moved, provinceName, sendNow, treasury} from '../support/appraisals.ts'
 import {course, development, read} from '../support/development.ts'
 import {send} from '../support/meetings.ts'
@@ -88,4 +91,18 @@ test('a course that is still to come has no results, and a cancelled one frees i
   await sendNow(t, hr, `${address}/cancellation`, {reason: 'ผู้จัดงดรุ่นนี้'})
   t.like((await read(hr, development)).tiles[1], {value: '0', note: null})
   t.is((await hr.post(`${address}/participants`, {names: 'วีระ ขยันยิ่ง'})).status, 409)
+})
+
+test('a closed year takes no course, name or budget, but its results can still be put right', async (t) => {
+  const {parts, id, address, hr, official, file, fields} = await planned(t)
+  await send(t, hr, `${address}/participants`, {names: 'วีระ ขยันยิ่ง'})
+  const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
+  const year = {unitId: id(provinceName), kind: 'development', fiscalYear: 2570, copy: false} as const
+  await inWork(parts, caller, (work) => openDuty(work, parts, year))
+  await parts.db.updateTable('duty').set({closedOn: '2027-04-05'}).execute()
+  t.is((await hr.post(`${development}/courses/new`, course())).status, 422)
+  t.is((await hr.post(`${development}/edit`, {aims: 'พัฒนาทีม', budget: '1'})).status, 409)
+  t.is((await hr.post(`${address}/participants`, {names: 'มานะ อดทน'})).status, 409)
+  await sendNow(t, hr, `${address}/results`, {cost: '0', [String(await fields())]: 'passed'})
+  t.is((await file(official.id)).length, 1)
 })

@@ -7,7 +7,8 @@ import {periodOf} from '../asked.ts'
 import {type Figures, figuresOf, needsOf} from './year.store.ts'
 
 /** Cut off, not rounded: a share just under the measure must not look like it. */
-const percentOf = (part: number, whole: number): string => String(Math.floor((part / whole) * 10_000 + 1e-9) / 100)
+const percentOf = (part: number, whole: number): string =>
+  String(Number((BigInt(part) * 10_000n) / BigInt(whole)) / 100)
 
 export function budgetMeasure({plan, measures}: Figures, t: Translate): string | null {
   if (!plan?.staffBudget) return null
@@ -40,12 +41,16 @@ export const planPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on
     .filter(({state}) => state !== 'cancelled')
     .map((it) => [it.title, it.audience ?? '-', periodOf(it, 'th'), String(it.places), formatBaht(it.budget)])
   const head = headOf(t, 'title', 'audience', 'period', 'places', 'budgetInBaht')
-  const budget = t('development.paper.budget', {budget: plan.budget, allotted: figures.allotted})
+  const budget = [
+    t('development.paper.budget', {budget: plan.budget}),
+    budgetMeasure(figures, t),
+    t('development.paper.allotted', {allotted: figures.allotted}),
+  ]
   return [
     {heading: t('development.field.aims'), text: plan.aims},
     ...(gaps.length > 0 && needs.appraised >= smallest ? [needed] : []),
     ...(rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : []),
-    {heading: t('development.field.budget'), text: [budget, budgetMeasure(figures, t) ?? []].flat().join(' ')},
+    {heading: t('development.field.budget'), text: budget.filter(Boolean).join(' ')},
     {heading: t('development.paper.measures'), text: t('development.measure.own', measures)},
   ]
 }
