@@ -2,6 +2,7 @@ import {mkdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import shipped from '../../rules/duties/pmqa/2569.json' with {type: 'json'}
+import {checkAll} from '../../src/compliance/index.ts'
 import {addEvidence} from '../../src/duties/evidence/evidence.actions.ts'
 import {drawLive} from '../../src/duties/evidence/live.ts'
 import {judgedPmqa} from '../../src/duties/pmqa/judged.ts'
@@ -124,6 +125,17 @@ test('evidence withdrawn after approval leaves score and document, and is shown 
   await submitted(office)
   t.like(await factsOf(office), {overall: 0, itemsScoredPastGate: 0})
   t.regex((await hr.get(`${year.address}/pmqa/print?edition=1`)).text, /หลักฐาน 1\.1/)
+})
+
+test('the rules judge a year, and its page tells what they found', async (t) => {
+  const office = await pmqaOffice(t, 2569)
+  const {parts, hr, year} = office
+  await office.answer('1.1', all)
+  await submitted(office)
+  await checkAll(parts, {full: true})
+  const {text} = await hr.get(year.address)
+  for (const said of ['มี 29 ข้อที่ขาด', 'ไม่ได้ส่งภายใน 31 ', 'คะแนนรวม 17.86 ยังไม่ถึงเป้าหมาย 300', 'ไม่มีข้อใดนับคะแนนข้ามขั้น'])
+    t.true(text.includes(said), said)
 })
 
 test('a new year takes drafts and open actions from the last, and stands beside its score', async (t) => {

@@ -64,7 +64,7 @@ export async function pmqaDemo(all: Parts): Promise<void> {
     return id
   })
   await hr(day(-1), async (work, parts) => {
-    await answer(work, parts, last, 30, (at) => [3, 2, 4, 2, 1][at % 5] ?? 0)
+    await answer(work, parts, last, 30, (at) => [3, 2, 4, 3, 1][at % 5] ?? 0)
     const {asked} = await standingById(work.db, last)
     const gap = {opportunity: 'แผนยังไม่ตอบความท้าทายที่พบ', action: 'ทบทวนแผนพัฒนาจังหวัดตามความท้าทายของพื้นที่'}
     await planGap(work, asked[4]?.item.id ?? '', {...gap, ownerId, dueOn: addDays(fiscalYearStart(year), 240)})

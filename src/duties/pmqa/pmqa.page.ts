@@ -121,7 +121,7 @@ async function year(reading: Reading): Promise<Section> {
       all.filter(({id}) => closes.has(id)),
       parts.clock.today(),
       t,
-    ).map((row) => ({...row, gap: closes.get(row.id)})),
+    ).map((row) => ({...row, gap: closes.get(row.id), reason: plan.find(({id}) => id === row.id)?.reason ?? null})),
   }
   const ways = [
     ...step('profile', stage === 'profile'),
