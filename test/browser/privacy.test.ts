@@ -1,0 +1,47 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {officialIn} from '../support/officials.ts'
+import {person} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
+import {box} from './deeds.ts'
+import {houseFor} from './support.ts'
+
+let cookies = {owner: '', officer: ''}
+const house = houseFor({
+  async seed(parts) {
+    const {named} = await seededUnits(parts)
+    const unitId = named('จังหวัดมุกดาหาร').id
+    const officialId = await officialIn(parts, named('สำนักงานคลังจังหวัดมุกดาหาร').id, {})
+    cookies = {
+      owner: (await person(parts, {officialId})).cookie,
+      officer: (await person(parts, {roles: ['privacy-officer'], unitId})).cookie,
+    }
+  },
+})
+
+const press = (page: Page, name: string) => page.getByRole('button', {name}).click()
+const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
+
+test.serial('an official asks for his data, the officer grants it, and he downloads it', async (t) => {
+  const own = await house().holding(cookies.owner)
+  await own.goto('/')
+  await follow(own, 'ประวัติของฉัน')
+  await follow(own, 'ขอสำเนาข้อมูลทั้งหมด')
+  await press(own, 'ส่งคำขอ')
+  await own.getByText('รับคำขอแล้ว').waitFor()
+
+  const officer = await house().holding(cookies.officer)
+  await officer.goto('/')
+  await follow(officer, 'ตอบคำขอของเจ้าของข้อมูลส่วนบุคคล')
+  await follow(officer, 'ตอบคำขอ')
+  await officer.getByRole('radio', {name: 'ดำเนินการตามคำขอ'}).check()
+  await box(officer, 'เลขที่หนังสือ').fill('มห 0017.5/1')
+  await press(officer, 'บันทึกคำตอบและออกหนังสือ')
+  await officer.getByRole('link', {name: 'หนังสือแจ้งผล'}).waitFor()
+
+  await own.goto('/')
+  await follow(own, 'รับสำเนาข้อมูลส่วนบุคคล')
+  const [download] = await Promise.all([own.waitForEvent('download'), follow(own, 'ดาวน์โหลดสำเนาพร้อมเอกสาร')])
+  t.is(await download.failure(), null)
+  t.regex(download.suggestedFilename(), /\.zip$/)
+})
