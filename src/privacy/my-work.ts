@@ -6,7 +6,7 @@ import type {Caller} from '../platform/work.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachAddress, breachSubject, owed} from './breach/breach.ts'
 import {requestsUnderWay} from './request/request.store.ts'
-import {copyUntil, hasCopy, requestAddress, requestSubject} from './request/request.ts'
+import {hasCopy, requestAddress, requestSubject} from './request/request.ts'
 
 export async function privacyTasks({db, clock}: Parts, {ability}: Caller): Promise<Task[]> {
   const [asked, breached] = await Promise.all([
@@ -22,7 +22,8 @@ export async function privacyTasks({db, clock}: Parts, {ability}: Caller): Promi
         label: {key: `dataRequest.task.${action}`},
         about,
         href: requestAddress(row.id),
-        dueOn: copyUntil(row) ?? row.dueOn,
+        dueOn: action === 'answer' ? row.dueOn : null,
+        cameOn: row.answeredOn ?? row.receivedOn,
       }
     }),
     ...breached.flatMap((row) =>

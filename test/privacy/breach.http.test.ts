@@ -71,6 +71,8 @@ test('a notice one minute late needs its reasons, which stand in the paper', asy
   const {guardian} = await privacyOffice(t)
   const address = addressOf(await guardian.postJson(`${breachesAt}/new`, whole))
   t.regex((await guardian.get(address)).text, /อย่างช้าภายใน 19 ม\.ค\. 2570/)
+  await guardian.postJson(`${address}/facts`, {...whole, lateReason: 'รอผลตรวจ'})
+  t.regex(sheetOf(await guardian.get(`${address}/papers/notice`)), /รอผลตรวจ/, 'the draft that is signed has them')
   const late = {notifiedOn: '7/1/2570', notifiedTime: '14.31'}
   t.deepEqual(refusedAt(await guardian.postJson(`${address}/notice`, late)), ['lateReason'])
   t.deepEqual(

@@ -1,5 +1,7 @@
 import test from 'ava'
 import {actorNamed} from '../../src/platform/identity/index.ts'
+import {anyTable} from '../../src/platform/with-events.ts'
+import {copiedTables} from '../../src/privacy/copy/copy.store.ts'
 import {copyOf} from '../../src/privacy/copy/copy.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 
@@ -8,17 +10,16 @@ test('the copies of the example’s officials are in Thai words, and hold no app
   const {db} = parts
   const actor = await actorNamed(parts, 'official')
   const ability = await parts.abilityOf(actor)
-  const first = async (table: 'account' | 'appraisal' | 'personnelOrderLine' | 'officialEntry' | 'committeeMember') =>
-    (await db.selectFrom(table).select('officialId').distinct().orderBy('officialId').limit(14).execute()).flatMap(
-      ({officialId}) => officialId ?? [],
-    )
-  const ids = new Set(
-    (
-      await Promise.all(
-        (['account', 'appraisal', 'personnelOrderLine', 'officialEntry', 'committeeMember'] as const).map(first),
-      )
-    ).flat(),
-  )
+  const ids = new Set<string>()
+  for (const {table} of (await copiedTables(db)).filter(({columns}) => columns.includes('officialId'))) {
+    const some = anyTable(db)
+      .selectFrom(table as 'any')
+      .select('officialId')
+      .distinct()
+      .orderBy('officialId')
+      .limit(4)
+    for (const {officialId} of await some.execute()) if (officialId) ids.add(String(officialId))
+  }
   const {unitId} = await db.selectFrom('dataRequest').select('unitId').executeTakeFirstOrThrow()
   const rowsOf = async (officialId: string) => {
     const caller = {actor: {...actor, officialId}, ability, address: null, requestId: null}

@@ -18,6 +18,9 @@ export const ownActivities = {
     certificate: inFile,
     correction_request: inFile,
     personnel_order_line: {subject: 'OrderLine', by: 'id'},
+    decoration: never,
+    difference: never,
+    keyed_line: never,
     import: never,
     position_import: never,
     sent_table: never,
@@ -29,6 +32,7 @@ export const ownActivities = {
     session: himself,
     mandate: himself,
     event: never,
+    traffic: never,
     submission: never,
     job: never,
     decision: never,
@@ -40,6 +44,8 @@ export const ownActivities = {
     indicator: never,
     unit_assessor: himself,
   },
+  development: {course_participant: himself, individual_plan: himself, plan_activity: himself},
+  ethics: {ethics_breach: {subject: 'EthicsBreach', by: 'id'}, ethics_question: himself},
   auditors: {
     auditor: himself,
     auditor_kin: never,
@@ -51,7 +57,7 @@ export const ownActivities = {
   committees: {committee_member: himself, item_: never, keeper_recusal: never},
   discipline: {accused: never, docket: never, custodian: never, unsealing: never},
   centre: {link: never},
-  gifts: {gift: himself, interest: himself, post_change: never},
+  gifts: {gift: himself, interest: himself, post_change: {subject: 'PostChange', by: 'id'}},
   privacy: {data_request: himself},
 } satisfies Record<string, Record<string, Copied>>
 

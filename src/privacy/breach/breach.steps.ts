@@ -74,6 +74,7 @@ export const factFields = (row: BreachTable | null, t: Translate): FieldDefiniti
   long('nature'),
   field('persons', 'number', {optional: true, width: 'short'}),
   ...noticeParts.slice(1).map((part) => long(part)),
+  ...(row && !row.notifiedAt ? [long('lateReason')] : []),
 ]
 
 const knownOf = ({knownAt}: BreachTable) => ({
@@ -95,6 +96,7 @@ export async function readFacts(work: Work, parts: Parts, row: BreachTable | nul
     contact: words,
     effects: words,
     measures: words,
+    lateReason: words,
   })
   const schema = alsoBetween(shape, ({knownOn, knownTime, risk, riskReason}) => [
     ...(knownOn && knownTime && !hasPassed(instantOf(knownOn, knownTime), work)
@@ -103,7 +105,10 @@ export async function readFacts(work: Work, parts: Parts, row: BreachTable | nul
     ...(risk === 'none' && riskReason === null ? [problemAt('riskReason', 'dataBreach.problem.noRisk')] : []),
     ...(risk === 'none' && row?.notifiedAt ? [problemAt('risk', 'dataBreach.problem.notified')] : []),
   ])
-  const {knownOn, knownTime, kinds, ...given} = readForm(schema, {...body, ...(row?.notifiedAt && knownOf(row))})
+  const {knownOn, knownTime, kinds, ...given} = readForm(schema, {
+    ...body,
+    ...(row?.notifiedAt && {...knownOf(row), lateReason: row.lateReason}),
+  })
   const knownAt = instantOf(knownOn, knownTime)
   const dueAt = hoursLater(knownAt, (await lawOf(parts, work.db))('noticeHours', knownOn))
   return {...given, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
@@ -133,7 +138,7 @@ const notice: Step = {
   action: 'keep',
   offered: ({risk, notifiedAt}) => risk !== 'none' && notifiedAt === null,
   fields: () => [...moment('notified'), letter, long('lateReason')],
-  values: (_row, today) => ({notifiedOn: typed(today)}),
+  values: ({lateReason}, today) => ({notifiedOn: typed(today), lateReason}),
   take(work, parts, row, {body}) {
     const shape = z.object({
       notifiedOn: dayFrom(bangkokDay(row.knownAt), work),

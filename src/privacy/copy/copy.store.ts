@@ -78,7 +78,7 @@ export async function rowsAbout(parts: Parts, person: Person): Promise<(CopiedTa
     if (owner && gates) found.set(it, await rowsIn(parts, it, [owner], gates))
   }
   for (const it of tables.filter((each) => ownerOf(each, person) === null)) {
-    const ids = [...found].flatMap(([{prefix}, rows]) => (prefix === it.prefix ? rows.map(({id}) => String(id)) : []))
+    const ids = [...found].flatMap(([{code}, rows]) => (code === it.code ? rows.map(({id}) => String(id)) : []))
     const links = it.columns.filter((column) => column.endsWith('Id'))
     const among = links.map((column): [string, string[]] => [column, ids])
     found.set(it, await rowsIn(parts, it, among, []))

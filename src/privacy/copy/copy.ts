@@ -11,10 +11,12 @@ import type {Parts} from '../../platform/slice.ts'
 import type {Caller} from '../../platform/work.ts'
 import {ownCodes} from '../activity/activity.tables.ts'
 import {paperOf, paperView} from '../paper.ts'
-import {accountsOf, filesAbout, type Person, rowsAbout} from './copy.store.ts'
+import {accountsOf, filesAbout, type Person, type Row, rowsAbout} from './copy.store.ts'
 import {namesFor, rowInWords, tableName} from './copy.words.ts'
 
 type Of = {officialId: string; applicant: string; unitId: string; back: string}
+
+const byDay = (one: Row, other: Row) => String(one.validFrom ?? '').localeCompare(String(other.validFrom ?? ''))
 
 /** His roles are left aside: what they let him read is the office's, not his own. */
 async function personOf(parts: Parts, {actor, ability}: Caller, officialId: string): Promise<Person> {
@@ -34,7 +36,7 @@ export async function copyOf(parts: Parts, caller: Caller, {officialId, applican
   if (person.bearer) blocks.push({text: t('held.byBearer')})
   const rank = ({code, table}: (typeof tables)[number]) => ownCodes.indexOf(code) - Number(table === 'official')
   for (const it of tables.toSorted((one, other) => rank(one) - rank(other))) {
-    const rows = await Promise.all(it.rows.map((row) => rowInWords(parts, it, row, names)))
+    const rows = await Promise.all(it.rows.toSorted(byDay).map((row) => rowInWords(parts, it, row, names)))
     const inLines = rows.map((facts, at) => [String(at + 1), facts.map((fact) => fact.join(': ')).join(' · ')])
     const table =
       rows.length === 1

@@ -13,6 +13,7 @@ const named: Record<string, string> = {
   toUnitId: 'Unit',
   agencyId: 'Unit',
   committeeId: 'Committee',
+  courseId: 'Course',
   roundId: 'AppraisalRound',
   orderId: 'Order',
 }
@@ -20,7 +21,7 @@ const named: Record<string, string> = {
 const ofProgram =
   /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|agencies|framework|certifiedAt|scopeKind|assigned|place|scale|deed)$/
 const keysAndOthers =
-  /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party)/
+  /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party|superiorName)/
 /** The day of a case would tell of a docket. */
 const ofDockets = 'disciplinaryCaseOpenedOn'
 
@@ -39,7 +40,8 @@ const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + tabl
 
 /** The words that the pages of a table's records have, where it has such. */
 function kindOf(parts: Parts, it: CopiedTable) {
-  return {words: recordKinds(parts).get(subjectOf(it))?.words ?? it.table}
+  const subject = it.table === 'planActivity' ? 'IndividualPlan' : subjectOf(it)
+  return {words: recordKinds(parts).get(subject)?.words ?? it.table}
 }
 
 export function tableName(parts: Parts, it: CopiedTable, lang: Lang): string {
@@ -91,24 +93,33 @@ const codes: Record<string, string> = {
 }
 
 const hundredths = /^(score|weight|.+Score|.+Weight)$/
-const flags = /^(absenceExcused|probationExtended|onProbation|onPaper|agrees|assigned|waived)$/
+const flags = /^(absenceExcused|probationExtended|onProbation|onPaper|agrees|ofGovernor|forAll|waived)$/
 
-function saidOf(parts: Parts, it: CopiedTable, row: Row, column: string, names: RecordNames) {
+function saidOf(parts: Parts, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
   const [value, t] = [row[column], translator('th')]
   if (value === null || value === '' || value === '[]') return null
   if (column === 'nationalIdSealed') return readableNationalId(parts.keys, {nationalIdSealed: String(value)})
   if (column in named) return names(subjectOfField(column) ?? '', String(value))
   if (typeof value === 'number' && hundredths.test(column)) return String(value / 100)
   if (flags.test(column)) return t(value ? 'layout.yes' : 'layout.no')
+  const list = listIn(value)
+  if (Array.isArray(list) && typeof list[0] === 'object')
+    return list
+      .map((part) =>
+        Object.keys(part)
+          .flatMap((name) => saidOf(parts, it, part, name, names) ?? [])
+          .join(' '),
+      )
+      .join(', ')
   const words = codes[`${it.table}.${column}`]
   if (words && isMessage(`${words}.${value}`)) return t(`${words}.${value}`)
-  const said = sayValue(column, listIn(value), 'th', names, kindOf(parts, it))
+  const said = sayValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(parts, it))
   return said ?? null
 }
 
 function listIn(value: unknown): unknown {
   try {
-    return typeof value === 'string' && value.startsWith('["') ? JSON.parse(value) : value
+    return typeof value === 'string' && /^\[["{]/.test(value) ? JSON.parse(value) : value
   } catch {
     return value
   }
@@ -117,7 +128,7 @@ function listIn(value: unknown): unknown {
 /** Labels and values of one row. */
 export async function rowInWords(parts: Parts, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
   const first = Object.keys(wordsAt('held.field') ?? {})
-  const place = (column: string) => first.indexOf(column) + 1 || first.length + 1
+  const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
   const isEntry = it.table === 'officialEntry'
   const columns = it.columns.filter((column) => isTold(column) && !(isEntry && column === 'kind'))
   const facts = columns
