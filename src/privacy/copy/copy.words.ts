@@ -88,8 +88,10 @@ const codes: Record<string, string> = {
   'committeeMember.capacity': 'committee.capacity',
   'correctionRequest.about': 'trail.value.requestAbout',
   'correctionRequest.state': 'entry.owner.state',
+  'gift.state': 'held.state',
   'mandate.kind': 'trail.value.mandateKind',
   'personnelOrderLine.action': 'order.kind',
+  'postChange.state': 'held.state',
 }
 
 const hundredths = /^(score|weight|.+Score|.+Weight)$/
