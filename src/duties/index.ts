@@ -7,6 +7,7 @@ import {dutyRecords} from './duty.store.ts'
 import {dutiesAddress, dutySubject} from './duty.ts'
 import {ethicsRecords} from './ethics/ethics.store.ts'
 import {ethicsAddress} from './ethics/ethics.ts'
+import {judgedYear} from './office-year.ts'
 import {openness} from './openness/index.ts'
 import {judgedPmqa} from './pmqa/judged.ts'
 import {pmqaMatter} from './pmqa/pmqa.ts'
@@ -57,7 +58,7 @@ export const duties: Slice = {
     'ethics-report': later(async () => (await import('./ethics/report.ts')).ethicsReport),
     'pmqa-score': later(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
   },
-  judged: [judgedPmqa],
+  judged: [judgedYear, judgedPmqa],
   papers: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaPaper},
   sends: async () => [
     (await import('./ethics/report.ts')).reportPaper,

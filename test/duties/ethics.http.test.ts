@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {kindOn} from '../../src/committee/committee/committee-kind.ts'
 import {composition} from '../../src/committee/committee/standing.ts'
+import {yearFacts} from '../../src/duties/office-year.store.ts'
 import type {Client} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {dutyOffice} from '../support/duties.ts'
@@ -47,6 +48,8 @@ test('the yearly report counts what was recorded, names nobody, and stays as it 
   t.notRegex(await report(), /ลืมบันทึก/)
   await hr.postJson(`${at}/sending`, {sentOn: '5/11/2569', letter: 'มห 0017.5/2'})
   t.regex(await report(), /ลืมบันทึก/)
+  const [judged] = await yearFacts(parts, {ids: [duty.id]})
+  t.like(judged?.facts, {ethicsReportSentOn: '2026-10-30', fiscalYearEndsOn: '2026-09-30', giftPolicyDeclaredOn: null})
 })
 
 test('a question is read by who asked and by HR; everybody reads the advice in general words', async (t) => {

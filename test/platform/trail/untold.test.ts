@@ -24,6 +24,9 @@ const untold: Reasons = {
     'auditable.assessors riskAssessment.things riskAssessment.stamp riskAssessment.assessed riskAssessment.frozenAt ' +
     'register.lastNumber official.positionId meeting.members meeting.present',
   'names the live pages that its kept copy holds': 'disclosure.pages',
+  'is copied from the list of the year, whose source is told': 'duty.listHash dutyItem.listed dutyItem.page',
+  'is told by its title': 'dutyEvidence.page',
+  'is for who asked and who answered': 'ethicsQuestion.*',
   'is told when the change to the agreement is drafted': 'indicator.targets',
   'is told as the overall score; of an action, by what it demands': 'pmqaAssessment.marks dutyItem.more',
   'is told as the last day, which is the day before': 'committeeMember.endedOn',

@@ -1,0 +1,77 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {itemsOf} from '../../src/duties/duty.store.ts'
+import {waiveItem} from '../../src/duties/item/item.actions.ts'
+import {inWork} from '../../src/platform/work.ts'
+import {consoleCaller} from '../support/console.ts'
+import {axe, tooWide} from './checks.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+
+test.serial('the HR officer closes a year of ethics and ITA with six produced pages', async (t) => {
+  const {as, visitor, parts} = house()
+  const page = await as('hr-officer', {viewport: {width: 375, height: 700}})
+  const follow = (name: string | RegExp, on: Page = page) =>
+    on.locator('main').getByRole('link', {name}).first().click()
+  const send = async (name: string) => {
+    t.deepEqual(await tooWide(page), [])
+    await page.locator('main').getByRole('button', {name}).click()
+    await page.locator('#items, #evidence').waitFor()
+  }
+  async function open(duty: RegExp) {
+    await page.goto('/duties')
+    await follow(duty)
+    await page.locator('#items').waitFor()
+    return page.url()
+  }
+  /** What the year has left over is given up beside the page. */
+  async function close(address: string) {
+    await inWork(parts, await consoleCaller(parts), async (work) => {
+      const left = (await itemsOf(work.db, address.split('/').at(-1) ?? '')).filter(({state}) => state === 'open')
+      for (const {id} of left) await waiveItem(work, id, null, 'ไม่มีในปีนี้')
+    })
+    await page.goto(address)
+    await page.locator('#next').getByRole('link', {name: 'ปิดปี'}).click()
+    await send('ปิดปี')
+    t.true(await page.getByText('ปิดปีเมื่อ 15 ม.ค. 2570').isVisible())
+  }
+
+  const ethics = await open(/^จริยธรรม/)
+  await follow('บันทึกกิจกรรมหรือการฝึกอบรม')
+  await page.getByRole('radio', {name: 'การฝึกอบรม'}).check()
+  await page.getByLabel('ชื่อกิจกรรม').fill('เสวนาผลประโยชน์ทับซ้อน')
+  await page.getByRole('textbox', {name: 'วันที่จัด'}).fill('12/1/2570')
+  await page.getByLabel('เจ้าหน้าที่ที่เข้าร่วม').fill('65')
+  await send('บันทึก')
+  await follow(/^6 จัดทำและส่งรายงาน/)
+  await page.locator('#next').getByRole('link', {name: 'ใช้ข้อมูลในระบบเป็นหลักฐาน'}).click()
+  await send('บันทึก')
+  await page.locator('#next').getByRole('link', {name: 'บันทึกผลและตรวจความครบถ้วน'}).click()
+  await page.getByLabel('รายงานครอบคลุมทั้งปีงบประมาณ').check()
+  await page.getByRole('checkbox', {name: 'แล้วเสร็จ'}).check()
+  await send('บันทึก')
+  t.deepEqual(await axe(page), [])
+  const kept = await page.locator('#evidence').getByRole('link', {name: 'รายงานผล'}).getAttribute('href')
+  await page.goto(ethics)
+  await follow('บันทึกการส่งรายงานประจำปี')
+  await page.getByLabel('เลขที่หนังสือนำส่ง').fill('มห 0017.5/88')
+  await send('บันทึก')
+  await close(ethics)
+
+  const openness = await open(/ITA/)
+  await follow('เผยแพร่ทุกรายการที่พร้อม')
+  await page.getByLabel('ตรวจแล้วว่ารายการที่เลือกครบทุกข้อกำหนด').check()
+  const produced = await page.locator('input[name=items]:checked').count()
+  t.true(produced >= 6, `${produced} pages`)
+  await send('เผยแพร่ต่อสาธารณะ')
+  await close(openness)
+
+  await parts.db.updateTable('ethicsActivity').set({title: 'ชื่อที่เปลี่ยนภายหลัง'}).execute()
+  await page.goto(kept ?? '')
+  t.regex(await page.locator('main').innerText(), /เสวนาผลประโยชน์ทับซ้อน/)
+  const citizen = await visitor()
+  await citizen.goto('/open')
+  await follow(/O15/, citizen)
+  await citizen.getByText('เสวนาผลประโยชน์ทับซ้อน').waitFor()
+})
