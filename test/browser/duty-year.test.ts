@@ -52,7 +52,7 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
   await page.getByRole('checkbox', {name: 'แล้วเสร็จ'}).check()
   await send('บันทึก')
   t.deepEqual(await axe(page), [])
-  const kept = await page.locator('#evidence').getByRole('link', {name: 'รายงานผล'}).getAttribute('href')
+  const kept = await page.locator('#evidence').getByRole('link', {name: /^รายงานผล/}).getAttribute('href')
   await page.goto(ethics)
   await follow('บันทึกการส่งรายงานประจำปี')
   await page.getByLabel('เลขที่หนังสือนำส่ง').fill('มห 0017.5/88')

@@ -10,7 +10,7 @@ const ofYear = {subject: dutySubject, of: 'dutyId', event: 'duties.ethics'} as c
 export const ethicsYears = withEvents('ethicsYear', ofYear)
 export const activities = withEvents('ethicsActivity', {
   ...ofYear,
-  as: {kind: 'activityKind', title: 'activity'},
+  as: {kind: 'activityKind', title: 'activity', staff: 'attended'},
   known: ['title'],
 })
 

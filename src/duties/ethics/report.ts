@@ -17,7 +17,7 @@ async function yearOf({db, provinceId, fiscalYear, t}: Asked) {
   const year = duty && (await ethicsYearOf(db, duty.id))
   if (!year) return null
   const held = await activitiesOf(db, year.dutyId)
-  const head = ['heldOn', 'activity', 'activityKind', 'staff', 'citizens'].map((name) => t(`duty.field.${name}`))
+  const head = ['heldOn', 'activity', 'activityKind', 'attended', 'citizens'].map((name) => t(`duty.field.${name}`))
   const rows = held.map(({heldOn, title, words, kind, staff, citizens}) => [
     formatDay(heldOn, 'th', 'short'),
     words ? `${title}: ${words}` : title,

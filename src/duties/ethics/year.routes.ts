@@ -37,7 +37,7 @@ const activityFields = ({t}: Opened) => [
   }),
   field('title', 'text', {label: 'duty.field.activity', max: 240}),
   field('heldOn', 'date'),
-  field('staff', 'number'),
+  field('staff', 'number', {label: 'duty.field.attended'}),
   field('citizens', 'number'),
   field('words', 'textarea', {optional: true, max: 2000, help: 'ethics.forAllHelp'}),
 ]

@@ -24,7 +24,9 @@ const untold: Reasons = {
     'auditable.assessors riskAssessment.things riskAssessment.stamp riskAssessment.assessed riskAssessment.frozenAt ' +
     'register.lastNumber official.positionId meeting.members meeting.present',
   'names the live pages that its kept copy holds': 'disclosure.pages',
-  'is copied from the list of the year, whose source is told': 'duty.listHash dutyItem.listed dutyItem.page',
+  'is copied from the list of the year, whose source is told':
+    'duty.listHash duty.more dutyItem.kind dutyItem.listed dutyItem.page dutyItem.yearsBack',
+  'is told by his name': 'dutyItem.ownerId',
   'is told by its title': 'dutyEvidence.page',
   'is for who asked and who answered': 'ethicsQuestion.*',
   'is told when the change to the agreement is drafted': 'indicator.targets',
