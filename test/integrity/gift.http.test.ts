@@ -66,7 +66,7 @@ test('a gift beyond custom is reported, ordered back, returned and closed', asyn
 
 test('a small gift and one from a relative may be kept; one given back at once is closed by its decision', async (t) => {
   const {official, governor, report} = await giftOffice(t)
-  for (const more of [{value1: '3,000'}, {giverIs: 'relative'}]) {
+  for (const more of [{value1: '3,000'}, {giverIs: 'relative'}] as Record<string, string>[]) {
     const {page, send} = await report(official, more)
     await send(governor, 'decision', {ruling: 'kept'})
     t.is((await page()).state, 'closed')
