@@ -77,6 +77,7 @@ function closeOnSignal(server: Server, parts: Parts, stopJobs: () => Promise<voi
     server.closeIdleConnections()
     await stopJobs()
     await allRecorded()
+    for (const slice of parts.slices) await slice.stop?.(parts)
     await parts.db.destroy()
     process.exit(0)
   }

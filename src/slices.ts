@@ -24,6 +24,8 @@ import type {Slice} from './platform/slice.ts'
 import {tables} from './platform/table/index.ts'
 import {trail} from './platform/trail/index.ts'
 import {privacy} from './privacy/index.ts'
+import {retention} from './privacy/retention/index.ts'
+import {traffic} from './privacy/traffic/index.ts'
 import {quality} from './quality/index.ts'
 
 /** All slices, lower ones first: a department may use only those before it. */
@@ -54,4 +56,6 @@ export const slices: Slice[] = [
   development,
   control,
   privacy,
+  retention,
+  traffic,
 ]

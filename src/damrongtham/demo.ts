@@ -5,7 +5,7 @@ import {clockOn} from '../platform/clock.ts'
 import {actorNamed} from '../platform/identity/index.ts'
 import {changeSetting} from '../platform/settings/setting.actions.ts'
 import type {Parts} from '../platform/slice.ts'
-import {addDays, type Day, daysBetween, weekdayOf} from '../platform/thai/day.ts'
+import {addDays, addYears, type Day, daysBetween, weekdayOf} from '../platform/thai/day.ts'
 import {fiscalYearOf, fiscalYearStart} from '../platform/thai/fiscal-year.ts'
 import {type Caller, inWork} from '../platform/work.ts'
 import {type Example, takeAlong} from './demo-courses.ts'
@@ -17,6 +17,7 @@ import {beginMatter} from './matter/matter.actions.ts'
 import {matters} from './matter/matter.store.ts'
 import {putNumber} from './outside/outside.actions.ts'
 import {permissionDemo} from './permission/demo.ts'
+import {end} from './telling/closing.actions.ts'
 
 /** Four more are taken at the desk today. */
 const count = 146
@@ -65,6 +66,24 @@ async function callerOf(parts: Parts, actor: Caller['actor']): Promise<Caller> {
   return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
 }
 
+/** Matters whose time to be kept has run out. */
+async function longAgo(parts: Parts, head: Caller, unitId: string, lists: Lists): Promise<void> {
+  const receivedOn = weekday(addYears(parts.clock.today(), -11))
+  await inWork({...parts, clock: clockOn(receivedOn)}, head, async (work) => {
+    for (const at of [0, 1, 2, 3]) {
+      const {entry, identity} = matterAt(at, receivedOn, lists)
+      const {matter} = await beginMatter(work, parts, {unitId, ...entry, receivedOn}, {identity})
+      await end(
+        work,
+        parts,
+        matter,
+        {outcome: 'advised', words: 'ให้คำแนะนำแล้ว', elsewhere: null},
+        identity && 'in-person',
+      )
+    }
+  })
+}
+
 export async function demo(parts: Parts): Promise<void> {
   const today = parts.clock.today()
   const unitId = (await unitNamed(parts.db, 'จ.มห'))?.id ?? ''
@@ -72,6 +91,7 @@ export async function demo(parts: Parts): Promise<void> {
   const head = await callerOf(parts, await actorNamed(parts, 'centre-head'))
   const lists = await listsOn(parts.db, today)
   const planned = Array.from({length: count}, (_, at) => matterAt(at, today, lists))
+  await longAgo(parts, head, unitId, lists)
   const examples: Example[] = []
   for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
     await inWork({...parts, clock: clockOn(day)}, officer, async (work) => {

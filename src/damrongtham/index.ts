@@ -58,6 +58,10 @@ export const damrongtham: Slice = {
   tiles: link.linkTiles,
   tasks: async (...asked) =>
     (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),
+  disposes: {
+    matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
+    'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,
+  },
   jobs: link.linkJobs,
   papers: link.linkPapers,
   sends: async () => [

@@ -1,4 +1,5 @@
 import {type Ability, canSome} from '../platform/access/ability.ts'
+import {unlessCopiesHeld} from '../platform/disposal/held.store.ts'
 import {exportJob} from '../platform/exports/index.ts'
 import {later} from '../platform/later.ts'
 import {registersAddress} from '../platform/register/index.ts'
@@ -120,7 +121,7 @@ export const personnel: Slice = {
     [importJobs.preview]: importJob('preview'),
     [importJobs.apply]: importJob('apply'),
     [importJobs.reverse]: importJob('reverse'),
-    [importJobs.forget]: importJob('forget'),
+    [importJobs.forget]: unlessCopiesHeld(importJob('forget')),
     [exportOfficialsJob]: exportJob(later(async () => (await import('./official/list/list.export.ts')).officialsSheet)),
     'personnel.renew-keys': later(async () => (await import('./renew-keys.ts')).renewPersonnelKeys),
     'personnel.take-effect': later(async () => (await import('./official/forthcoming/index.ts')).takeEffectNightly),

@@ -8,6 +8,7 @@ import type {Actor, Grant} from './access/actor.ts'
 import type {Config} from './config.ts'
 import type {Reader} from './db/database.ts'
 import type {PaperKind} from './decision/paper.ts'
+import type {Disposable} from './disposal/disposable.ts'
 import type {PaperForm} from './documents/index.ts'
 import type {State} from './http/context.ts'
 import type {Door} from './http/doors.ts'
@@ -219,6 +220,8 @@ export type Slice = {
   sends?(): Promise<PaperForm[]>
   /** Tables that it takes, by kind. @throws Refusal when the caller may not send such a one now */
   tables?: Record<string, (parts: Parts, caller: Caller, about: About) => Promise<Intake>>
+  /** Records that it can destroy, by their kind in `rules/parameters/retention.json`. */
+  disposes?: Record<string, () => Promise<Disposable>>
   panels?: PanelsFor
   /** What stands on everybody's first page below his work. */
   firstPage?(parts: Parts, caller: Caller, lang: Lang): Promise<Panel[]>
@@ -233,6 +236,8 @@ export type Slice = {
   ): Promise<string[]>
   /** Called before the program begins to serve, with the database ready: plans work that a new release requires. */
   start?(parts: Parts): Promise<void>
+  /** Called when the program closes, before the database does. */
+  stop?(parts: Parts): Promise<void>
   /** Reads files that came with the program, soon after it began to serve. An error ends the program. */
   examine?(parts: Parts): Promise<void>
   /** Writes this slice's part of the example province through its own actions. */

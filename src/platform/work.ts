@@ -152,6 +152,8 @@ export const housekeeping = new Set([
   'issued_paper',
   'submission',
   'job',
+  // requests; what is taken out of it, and how far it reaches, is in the trail
+  'traffic_line',
   'session',
   'sign_in_failure',
   'session_mark',

@@ -5,6 +5,7 @@ import {activityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
 import {type CardFor, privacyAddress} from './privacy.ts'
 import {requestCard} from './request/request.page.ts'
+import {retentionCard} from './retention/card.ts'
 
 const cards: CardFor[] = [
   breachCard,
@@ -12,6 +13,7 @@ const cards: CardFor[] = [
   activityCard,
 
   // how long it is kept
+  retentionCard,
 ]
 
 export function overviewRoutes(router: Routes, parts: Parts): void {

@@ -1,4 +1,5 @@
 import {can} from '../../platform/access/ability.ts'
+import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {filesFor, filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -9,7 +10,7 @@ import {showHandedOver} from '../handover/handover.routes.ts'
 import {sections} from '../sections.ts'
 import {matterPage} from './matter.page.ts'
 import {notesOf} from './matter.store.ts'
-import {matterAddress, matterSubject, noteSubject} from './matter.ts'
+import {matterAddress, matterNumber, matterSubject, mattersAddress, noteSubject} from './matter.ts'
 import {openMatter} from './opened.ts'
 
 export function matterRoutes(router: Routes, parts: Parts): void {
@@ -22,6 +23,13 @@ export function matterRoutes(router: Routes, parts: Parts): void {
 async function showMatter(ctx: Ctx, parts: Parts): Promise<void> {
   const matter = await openMatter(ctx, parts)
   const [{caller, lang}, t, {id}] = [ctx.state, wordsFor(ctx), matter]
+  if (matter.destroyedOn) {
+    const [title, above] = [
+      t('matter.title', {number: matterNumber(matter)}),
+      [{label: t('matter.many'), href: mattersAddress}],
+    ]
+    return showDestroyed(ctx, parts, {subject: matterSubject, id, title, above, destroyedOn: matter.destroyedOn})
+  }
   const allows = (action: string) => can(caller.ability, action, matterSubject, matter)
   const reading = {parts, caller, matter, may: {keep: allows('keep'), settle: allows('settle')}, lang, t}
   const notes = await notesOf(parts.db, id)

@@ -33,8 +33,8 @@ export const matters = noun('matter', {
       allow(['know', 'count'], matterSubject, readers)
       allow('count', matterSubject, of('chief-auditor', 'auditor'))
       allow('read', matterSubject, {...readers, ...here})
-      allow('keep', matterSubject, {...of('centre-head', 'centre-officer'), ...here})
-      allow('settle', matterSubject, {...of('centre-head'), ...here})
+      allow('keep', matterSubject, {...of('centre-head', 'centre-officer'), ...here, destroyedOn: null})
+      allow('settle', matterSubject, {...of('centre-head'), ...here, destroyedOn: null})
     },
   },
 })

@@ -43,6 +43,8 @@ export type MatterTable = Recorded & {
   /** The earlier matter that this one is about. */
   aboutId: string | null
   searchText: string
+  /** Since then only what is counted is left of it. */
+  destroyedOn: Day | null
   version: number
 }
 

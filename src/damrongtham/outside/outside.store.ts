@@ -67,6 +67,7 @@ const waiting = (db: Reader, ability: Ability, {unitId, systemName}: Outside) =>
     .where((where) =>
       amongFew(where.and([visible(ability, 'read', matterSubject, 'matter'), where('matter.unitId', '=', unitId)])),
     )
+    .where('matter.destroyedOn', 'is', null)
     .where((where) =>
       where.or([
         where.and([where('there.id', 'is', null), where('matter.state', '!=', 'joined')]),

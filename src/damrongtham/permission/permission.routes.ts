@@ -1,4 +1,5 @@
 import {can, canSome} from '../../platform/access/ability.ts'
+import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {formPage} from '../../platform/http/form-page.ts'
@@ -141,6 +142,11 @@ async function showCounter(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
 
 async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
   const [request, {caller, lang}] = [await openRequest(ctx, parts), ctx.state]
+  const {id, destroyedOn} = request
+  if (destroyedOn) {
+    const [title, above] = [matterNumber(request), [topCrumb(wordsFor(ctx))]]
+    return showDestroyed(ctx, parts, {subject: requestSubject, id, title, above, destroyedOn})
+  }
   const [it, panels, history] = await Promise.all([
     caseOf(parts, parts.db, request),
     panelsOf(parts, caller, {subject: requestSubject, id: request.id}, lang),
@@ -152,7 +158,8 @@ async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
 }
 
 async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id} = await openRequest(ctx, parts)
+  const {id, destroyedOn} = await openRequest(ctx, parts)
+  if (destroyedOn) throw notFound()
   const form = named(requestPapers, ctx.params.paper)
   const subjectId =
     form === requestPapers.delay ? (await delaysOf(parts.db, [id]))[Number(queryOf(ctx).round) - 1]?.id : id

@@ -49,6 +49,7 @@ export type RequestTable = Recorded & {
   grounds: string | null
   toldOn: Day | null
   letter: string | null
+  destroyedOn: Day | null
   version: number
 }
 

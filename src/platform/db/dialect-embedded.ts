@@ -68,7 +68,8 @@ class EmbeddedAdapter extends SqliteAdapter {
 export type ReadAtOnce = <R>(text: string, values: readonly unknown[]) => R[]
 
 export function embeddedDialect(file: string): {dialect: Dialect; read: ReadAtOnce} {
-  const writer = open(file, 'PRAGMA journal_mode = WAL;')
+  // what is deleted is overwritten, or a destroyed record could still be read in the file
+  const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
   const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')
   const view = sharedView(reader.db)
   const read: ReadAtOnce = <R>(text: string, values: readonly unknown[]) => {

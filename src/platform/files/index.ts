@@ -1,3 +1,4 @@
+import {unlessCopiesHeld} from '../disposal/held.store.ts'
 import type {JobRunner} from '../jobs/index.ts'
 import type {Slice} from '../slice.ts'
 import {inWork} from '../work.ts'
@@ -29,5 +30,5 @@ const forget: JobRunner = async (parts, {caller, signal}) => {
 export const files: Slice = {
   name: 'files',
   pages: {under: ['files'], read: async () => (await import('./file.routes.ts')).fileRoutes},
-  jobs: {'files.forget': forget},
+  jobs: {'files.forget': unlessCopiesHeld(forget)},
 }

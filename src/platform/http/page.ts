@@ -38,9 +38,11 @@ export const wordsFor = (ctx: Ctx) => translator(ctx.state.lang)
  */
 export async function done(ctx: Ctx, location: string, message?: Message, created = false): Promise<void> {
   if (wantsJson(ctx)) {
+    const {routerPath} = ctx
     ctx.method = 'GET'
     ctx.url = location
     await ctx.state.dispatch(ctx)
+    Object.assign(ctx, {routerPath})
     ctx.set('Location', location)
     if (ctx.status === 200 && created) ctx.status = 201
     return

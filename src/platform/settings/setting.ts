@@ -31,6 +31,8 @@ export const knownSettings = {
   // the number is known from practice only, not read in the law (PS-10)
   'probation.firstMonths': {kind: 'number', default: 3, min: 1, max: 12},
   'exports.keptDays': {kind: 'number', default: 7, min: 1, max: 30},
+  // no fewer than the law asks (LG-01)
+  'traffic.keptDays': {kind: 'number', default: 90, min: 90, max: 730},
   'backup.kept': {kind: 'number', default: 7, min: 1, max: 365},
   'sessions.idleHours': {kind: 'number', default: 2, min: 1, max: 8},
   'sessions.absoluteHours': {kind: 'number', default: 12, min: 1, max: 24},

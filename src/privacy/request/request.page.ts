@@ -15,6 +15,7 @@ import {
   type RequestTable,
   requestAddress,
   requestBadge,
+  requestCode,
   requestSubject,
   requestsAddress,
 } from './request.ts'
@@ -123,7 +124,15 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
       ...(waits ? [] : [way('letter', `${address}/letter`)]),
     ],
     cards: [
-      card('dataRequest.one', {applicant, contact, identifiedBy, channel, receivedOn: day(row.receivedOn), words}),
+      card('dataRequest.one', {
+        code: requestCode(row.id),
+        applicant,
+        contact,
+        identifiedBy,
+        channel,
+        receivedOn: day(row.receivedOn),
+        words,
+      }),
       card('dataRequest.outcome', {answeredOn: day(row.answeredOn), letter, answer, copiedOn: day(row.copiedOn)}),
     ].filter(({facts}) => facts.length > 0),
   }

@@ -11,7 +11,7 @@ export const answerPaper: PaperForm = {
   view: paperView,
   async draw(parts, db, id) {
     const row = await requestById(db, id)
-    if (!row?.answeredOn) return null
+    if (!row?.answeredOn || row.destroyedOn) return null
     const [asked, until] = [translator('th')(`dataRequest.kind.${row.kind}`), copyUntil(row)]
     const where = row.channel === 'page' ? 'ที่หน้าคำขอของท่านในระบบ' : 'ที่กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัด'
     const outcome = row.state === 'granted' ? 'ได้ดำเนินการตามคำขอของท่าน' : 'ไม่อาจดำเนินการตามคำขอได้ ด้วยเหตุผลดังนี้'

@@ -1,4 +1,5 @@
 import {can, canSome} from '../../platform/access/ability.ts'
+import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {showDocument, showIssued} from '../../platform/documents/index.ts'
 import {acceptedFiles, filesFor, uploadsOf} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -21,7 +22,7 @@ import {answerRequest, applicants, askToSee, noteCopy, outcomes, recordRequest} 
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerPaper} from './request.paper.ts'
 import {requests} from './request.store.ts'
-import {requestAddress, requestKinds, requestSubject, requestsAddress} from './request.ts'
+import {requestAddress, requestCode, requestKinds, requestSubject, requestsAddress} from './request.ts'
 
 const one = requestAddress(':id')
 const field = fieldsIn('dataRequest')
@@ -140,6 +141,18 @@ async function taken(ctx: Ctx, parts: Parts) {
 
 async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
   const [row, {caller, lang}] = [await opened(ctx, parts), ctx.state]
+  const {id, destroyedOn} = row
+  if (destroyedOn) {
+    const t = wordsFor(ctx)
+    const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsAddress}]
+    return showDestroyed(ctx, parts, {
+      subject: requestSubject,
+      id,
+      title: `${t('dataRequest.one')} ${requestCode(id)}`,
+      above,
+      destroyedOn,
+    })
+  }
   const [attached, panels, history] = await Promise.all([
     filesFor(parts, requestSubject, row.id, wordsFor(ctx)),
     panelsOf(parts, caller, {subject: requestSubject, id: row.id}, lang),

@@ -24,6 +24,7 @@ export type RequestTable = Recorded & {
   letter: string | null
   /** When the copy was first taken. */
   copiedOn: Day | null
+  destroyedOn: Day | null
 }
 
 declare module '../../platform/db/database.ts' {
@@ -35,6 +36,9 @@ declare module '../../platform/db/database.ts' {
 export const requestSubject = 'DataRequest'
 export const requestsAddress = `${privacyAddress}/requests`
 export const requestAddress = (id: string): string => `${requestsAddress}/${id}`
+
+/** What a hold or a disposal list calls it. */
+export const requestCode = (id: string): string => id.slice(-8)
 
 /** What an official can ask of his own data. */
 export const ownWays = (officialId: string) => ({

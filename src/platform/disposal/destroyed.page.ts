@@ -1,0 +1,13 @@
+import type {Ctx} from '../http/context.ts'
+import {type Crumb, show} from '../http/page.ts'
+import type {Parts} from '../slice.ts'
+import type {Day} from '../thai/day.ts'
+import {timelineFor} from '../trail/index.ts'
+
+type Destroyed = {subject: string; id: string; title: string; above: Crumb[]; destroyedOn: Day}
+
+/** In place of the page of a record that the reader may read and that was destroyed. */
+export async function showDestroyed(ctx: Ctx, parts: Parts, {subject, above, ...record}: Destroyed): Promise<void> {
+  const {events} = await timelineFor(parts, ctx.state.caller, subject, record.id, ctx.state.lang)
+  show(ctx, parts, 'destroyed', {...record, crumbs: [...above, {label: record.title, href: null}], history: events})
+}

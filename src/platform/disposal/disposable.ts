@@ -1,0 +1,26 @@
+// What a slice says of a kind of record, so that it can be put on a disposal list and destroyed.
+import type {Ability} from '../access/ability.ts'
+import type {Reader} from '../db/database.ts'
+import type {Keys} from '../secrets.ts'
+import type {Day} from '../thai/day.ts'
+import type {Work} from '../work.ts'
+
+/** `reference` is its number in a register and stays on the list for good, so it names nobody. */
+export type Ended = {id: string; reference: string; endedOn: Day}
+
+/** `ids`: its own, and those of the records that would go with it. `words`: all its text in which a name may stand. */
+export type Content = {id: string; ids: string[]; words: (string | null)[]}
+
+export type Disposable = {
+  /** The record's name in abilities. */
+  subject: string
+  /** What this reader may read of those that ended by a day and are still there, the oldest first; or only one. */
+  ended(db: Reader, ability: Ability, until: Day, id?: string): Promise<Ended[]>
+  /** The id of the record with this number, ended or not, if the reader may read it and it is still there. */
+  numbered(db: Reader, ability: Ability, reference: string): Promise<string | undefined>
+  contents(parts: {db: Reader; keys: Keys}, ids: string[]): Promise<Content[]>
+  /** Locks the record, so that nobody opens it again before it is destroyed. */
+  lock(work: Work, id: string): Promise<unknown>
+  /** Deletes or empties its rows, and calls `wipe` for what the platform keeps of them. */
+  destroy(work: Work, id: string): Promise<void>
+}

@@ -1,0 +1,68 @@
+// What the platform keeps of a record goes when the record is destroyed.
+import {inBatches} from '../db/batches.ts'
+import {deleteFiles} from '../files/file.store.ts'
+import type {Work} from '../work.ts'
+
+type Records = Readonly<Record<string, readonly string[]>>
+
+/**
+ * Deletes the papers for decision, issued papers, files and payloads of records, given as ids by subject. Their events
+ * stay with their hashes, and each record that had any gets a last one.
+ */
+export async function wipe(work: Work, records: Records): Promise<void> {
+  await work.flush()
+  for (const [subject, ids] of Object.entries(records))
+    await inBatches([...ids], async (some) => {
+      const decisions = await wipeDecisions(work, subject, some)
+      if (decisions.length > 0) await wipeSome(work, 'Decision', decisions)
+      await wipeSome(work, subject, some)
+    })
+}
+
+async function wipeDecisions({db}: Work, subject: string, ids: string[]): Promise<string[]> {
+  const rows = await db
+    .selectFrom('decision')
+    .select('id')
+    .where('subject', '=', subject)
+    .where('subjectId', 'in', ids)
+    .execute()
+  for (const {id} of rows) {
+    await db.deleteFrom('decisionReading').where('decisionId', '=', id).execute()
+    await db.deleteFrom('decisionStep').where('decisionId', '=', id).execute()
+    await db.deleteFrom('decision').where('id', '=', id).execute()
+  }
+  return rows.map(({id}) => id)
+}
+
+async function wipeSome(work: Work, subject: string, ids: string[]): Promise<void> {
+  const {db} = work
+  const of = <T extends 'file' | 'event'>(table: T) =>
+    db
+      .selectFrom(table as 'event')
+      .where('subject', '=', subject)
+      .where('subjectId', 'in', ids)
+  const idsOf = (rows: {id: string}[]) => rows.map(({id}) => id)
+  const files = idsOf(await of('file').select('id').execute())
+  const papers = idsOf(await db.selectFrom('issuedPaper').select('id').where('subjectId', 'in', ids).execute())
+  const events = await of('event')
+    .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select(['subjectId', 'unitId', 'eventPayload.eventId'])
+    .execute()
+  const payloads = events.flatMap(({eventId}) => eventId ?? [])
+
+  for (const subjectId of papers) work.record({type: 'trail.paper.disposed', subject: 'IssuedPaper', subjectId})
+  for (const subjectId of payloads) work.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
+  for (const [subjectId, its] of Map.groupBy(events, (event) => event.subjectId))
+    work.record({
+      type: 'trail.record.destroyed',
+      subject,
+      subjectId,
+      unitId: its.find((it) => it.unitId)?.unitId ?? null,
+    })
+  // the database lets a paper go only when its event is there
+  await work.flush()
+
+  await inBatches(files, (some) => deleteFiles(db, some))
+  await inBatches(papers, (some) => db.deleteFrom('issuedPaper').where('id', 'in', some).execute())
+  await inBatches(payloads, (some) => db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
+}

@@ -1,0 +1,141 @@
+// A list is made, approved by somebody else, and then carried out record by record.
+import {z} from 'zod'
+import {provinceUnit} from '../../compliance/index.ts'
+import {lockProvince} from '../../personnel/index.ts'
+import type {Ability} from '../../platform/access/ability.ts'
+import {letOthersIn} from '../../platform/db/batches.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {propose, withdrawPaper} from '../../platform/decision/index.ts'
+import type {Disposable, Ended} from '../../platform/disposal/disposable.ts'
+import {holdsOn} from '../../platform/disposal/held.store.ts'
+import {optionalText, requiredText, ticked} from '../../platform/http/fields.ts'
+import {type JobRunner, planJob} from '../../platform/jobs/index.ts'
+import {conflict, invalidField} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import {buddhistOffset, type Day, yearOf} from '../../platform/thai/day.ts'
+import {inWork, type Work} from '../../platform/work.ts'
+import {disposals, lines, linesOf, listedIds, nextNumber, yearsOf} from './retention.store.ts'
+import {
+  type DisposalTable,
+  destroyJob,
+  disposableOf,
+  disposalAddress,
+  disposalPaper,
+  disposalSubject,
+  isHeld,
+  isLive,
+  type LineTable,
+  mostLines,
+  runOutBy,
+} from './retention.ts'
+
+const version = z.coerce.number().int().catch(0)
+export const listInput = z.object({records: ticked(), note: optionalText(2000)})
+export const destroyInput = z.object({archives: requiredText(1000), version})
+export const givingUpInput = z.object({reason: requiredText(1000), version})
+
+/** Those of the records that a hold keeps now. */
+export async function heldAmong(parts: Parts, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
+  const holds = ids.length > 0 ? await holdsOn(db, kind) : []
+  if (holds.length === 0) return new Set()
+  const contents = await (await disposableOf(parts, kind)).contents({db, keys: parts.keys}, ids)
+  return new Set(contents.filter((content) => isHeld(content, holds)).map(({id}) => id))
+}
+
+/** What has run out, is on no list and is not held: as many as one list takes. */
+export async function runOut(parts: Parts, at: {db: Reader; ability: Ability; today: Day}, kind: string) {
+  const [disposable, years] = [await disposableOf(parts, kind), await yearsOf(at.db, kind)]
+  const listed = await listedIds(at.db)
+  const all = (await disposable.ended(at.db, at.ability, runOutBy(at.today, years))).filter(({id}) => !listed.has(id))
+  const free: Ended[] = []
+  for (let from = 0; from < all.length && free.length < mostLines; from += mostLines) {
+    const some = all.slice(from, from + mostLines)
+    const ids = some.map(({id}) => id)
+    const held = await heldAmong(parts, at.db, kind, ids)
+    free.push(...some.filter(({id}) => !held.has(id)))
+  }
+  return {years, records: free.slice(0, mostLines)}
+}
+
+/** Holds, periods and lists wait for each other here. Call it before anything is read. */
+export async function lockRetention(work: Work, {db}: Pick<Parts, 'db'>): Promise<string> {
+  // outside the transaction, whose view of the server would otherwise begin before the lock
+  const unitId = (await provinceUnit(db)) ?? ''
+  await lockProvince(work.db, unitId)
+  return unitId
+}
+
+/** Makes a list and sends it up. @throws Refusal forbidden; invalid when one of the records cannot be listed now */
+export async function listForDisposal(work: Work, parts: Parts, kind: string, given: z.output<typeof listInput>) {
+  const unitId = await lockRetention(work, parts)
+  work.require('keep', disposalSubject, {unitId, kind})
+  const {years, records} = await runOut(parts, work, kind)
+  const chosen = records.filter(({id}) => given.records.includes(id))
+  if (chosen.length < given.records.length) throw invalidField('records', 'disposal.problem.notFree')
+  const year = yearOf(work.today) + buddhistOffset
+  const number = await nextNumber(work.db, year)
+  const disposalId = await disposals.add(work, null, {unitId, kind, year, number, years, state: 'proposed'}, 'proposed')
+  const listed = chosen.map(({id, ...line}) => ({...line, disposalId, recordId: id, fate: 'listed' as const}))
+  await lines.addAll(work, listed, 'listed', {unitId})
+  await propose(work, parts, {matter: disposalPaper, subjectId: disposalId, route: null, note: given.note})
+  return disposalId
+}
+
+/** What was not destroyed yet stays, and can be listed again. */
+export async function giveUp(work: Work, parts: Parts, id: string, given: z.output<typeof givingUpInput>) {
+  await lockRetention(work, parts)
+  const list = await disposals.held(work, id, 'keep', given.version)
+  if (!isLive(list)) throw conflict('disposal.problem.over')
+  await withdrawPaper(work, disposalSubject, id)
+  await disposals.change(work, list, {state: 'given-up'}, 'given-up', {reason: given.reason})
+}
+
+/** May be ordered again, should the job have failed. @returns the job's id */
+export async function orderDestruction(work: Work, id: string, {archives, version}: z.output<typeof destroyInput>) {
+  const list = await disposals.held(work, id, 'keep', version)
+  if (list.state !== 'approved') throw conflict('disposal.problem.notApproved')
+  await disposals.change(work, list, {archives}, 'ordered')
+  return planJob(work.db, {
+    kind: destroyJob,
+    slot: `${destroyJob} ${id}`,
+    payload: {id},
+    accountId: work.actor.accountId,
+  })
+}
+
+async function fateOf(work: Work, parts: Parts, {kind}: DisposalTable, disposable: Disposable, line: LineTable) {
+  const until = runOutBy(work.today, await yearsOf(work.db, kind))
+  const [now] = await disposable.ended(work.db, work.ability, until, line.recordId)
+  if (now?.endedOn !== line.endedOn || now.reference !== line.reference) return 'changed'
+  return (await heldAmong(parts, work.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
+}
+
+/** Each record goes whole or not at all, and is looked at again just before. */
+export const destroyListed: JobRunner = async (parts, {payload, caller, progress, signal}) => {
+  const id = String(payload.id)
+  const onList = (act: (work: Work, list: DisposalTable) => Promise<void>) =>
+    inWork(parts, caller, async (work) => {
+      await lockRetention(work, parts)
+      const list = await disposals.held(work, id, 'keep', null)
+      if (list.state === 'approved') await act(work, list)
+      else if (list.state !== 'destroyed') throw conflict('disposal.problem.notApproved')
+    })
+  const all = await linesOf(parts.db, id)
+  for (const [at, {id: lineId}] of all.entries()) {
+    if (signal.aborted) return null
+    progress(at / all.length)
+    await onList(async (work, list) => {
+      const [line, disposable] = [await lines.locked(work, lineId, null), await disposableOf(parts, list.kind)]
+      if (line.fate !== 'listed') return
+      await disposable.lock(work, line.recordId)
+      const fate = await fateOf(work, parts, list, disposable, line)
+      if (fate === 'destroyed') await disposable.destroy(work, line.recordId)
+      await lines.change(work, line, {fate, settledOn: work.today}, 'settled', {unitId: list.unitId})
+    })
+    await letOthersIn()
+  }
+  await onList((work, list) => disposals.change(work, list, {state: 'destroyed', destroyedOn: work.today}, 'destroyed'))
+  const destroyed = (await linesOf(parts.db, id)).filter(({fate}) => fate === 'destroyed').length
+  const said = {key: 'disposal.done', values: {destroyed, kept: all.length - destroyed}}
+  return {location: disposalAddress(id), open: {key: 'disposal.open'}, said}
+}

@@ -1,0 +1,71 @@
+import type {ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import {runJobs} from '../../src/platform/jobs/index.ts'
+import type {Parts} from '../../src/platform/slice.ts'
+import type {Client} from './app.ts'
+
+export const at = '/duties/privacy'
+
+/** The steps of a disposal list, as its people take them. */
+export function disposalsIn(
+  t: ExecutionContext,
+  parts: Parts,
+  {chief, governor}: Record<'chief' | 'governor', Client>,
+) {
+  async function offered(who: Client, kind = 'matter'): Promise<string[]> {
+    const page = await who.get(`${at}/retention/${kind}/list`)
+    t.is(page.status, 200)
+    return [...page.text.matchAll(/name="records" type="checkbox" value="(\w+)"/g)].map(([, id]) => id ?? '')
+  }
+
+  async function listed(who: Client, kind = 'matter') {
+    const sent = await who.post(`${at}/retention/${kind}/list`, {records: await offered(who, kind)})
+    t.is(sent.status, 303)
+    const address = sent.location ?? ''
+    const page = async () => (await who.getJson(address)).json()
+    async function sign(signer: Client, fields: object) {
+      const papers = parts.db.selectFrom('decision').select(['id', 'version'])
+      const {id, version} = await papers.where('subjectId', '=', (await page()).id).executeTakeFirstOrThrow()
+      return (await signer.postJson(`/decisions/${id}/signature`, {version, ...fields})).status
+    }
+    const step = async (name: string, fields: object) =>
+      (await who.postJson(`${address}/${name}`, {version: (await page()).version, ...fields})).status
+    const order = () => step('destroy', {archives: 'เห็นชอบตามหนังสือ ที่ วธ 1/2580'})
+    const fates = async () => (await page()).lines.map(({fate}: {fate: string}) => fate)
+    return {
+      address,
+      page,
+      sign,
+      step,
+      order,
+      fates,
+      async approve() {
+        t.deepEqual([await sign(chief, {outcome: 'agree'}), await sign(governor, {outcome: 'approve'})], [200, 200])
+      },
+      async destroy() {
+        t.is(await order(), 200)
+        await runJobs(parts)
+        t.is((await page()).state, 'destroyed')
+        return fates()
+      },
+    }
+  }
+
+  async function hold(who: Client, scope: string, fields: Record<string, string>) {
+    const {status, location} = await who.post(`${at}/holds/new/${scope}`, {reason: 'มีคดีในศาล', ...fields})
+    t.is(status, 303)
+    const address = location ?? ''
+    const release = async (by = who) =>
+      (await by.postJson(`${address}/release`, {version: 1, releaseReason: 'คดีถึงที่สุด'})).status
+    return {address, release}
+  }
+  return {offered, listed, hold}
+}
+
+/** The tables in which a text stands. */
+export async function tablesWith({db}: Parts, text: string): Promise<string[]> {
+  const found: string[] = []
+  for (const {name} of await db.introspection.getTables())
+    if (JSON.stringify((await sql`select * from ${sql.table(name)}`.execute(db)).rows).includes(text)) found.push(name)
+  return found.sort()
+}
