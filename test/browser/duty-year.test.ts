@@ -72,6 +72,6 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
   t.regex(await page.locator('main').innerText(), /เสวนาผลประโยชน์ทับซ้อน/)
   const citizen = await visitor()
   await citizen.goto('/open')
-  await follow(/O15/, citizen)
+  await follow('ประมวลจริยธรรม', citizen)
   await citizen.getByText('เสวนาผลประโยชน์ทับซ้อน').waitFor()
 })
