@@ -107,7 +107,7 @@ export async function readFacts(work: Work, parts: Parts, row: BreachTable | nul
   ])
   const {knownOn, knownTime, kinds, ...given} = readForm(schema, {
     ...body,
-    ...(row?.notifiedAt && {...knownOf(row), lateReason: row.lateReason}),
+    ...(row?.notifiedAt && {...knownOf(row), lateReason: row.lateReason ?? ''}),
   })
   const knownAt = instantOf(knownOn, knownTime)
   const dueAt = hoursLater(knownAt, (await lawOf(parts, work.db))('noticeHours', knownOn))

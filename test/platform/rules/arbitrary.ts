@@ -70,6 +70,7 @@ const dayOperand = fc.oneof(
 
 function operandFor(fact: Fact): fc.Arbitrary<unknown> {
   if (fact.type === 'date') return dayOperand
+  if (fact.type === 'instant') return fc.boolean()
   if (fact.type === 'flag') return fc.oneof(fc.boolean(), fc.constant({fact: 'urgent'}))
   if (fact.type === 'int') return fc.constantFrom(0, {parameter: 'count'}, {fact: 'meetings'})
   if (fact.type === 'number')
