@@ -32,8 +32,9 @@ test.serial('an official asks for his data, the officer grants it, and he downlo
 
   const officer = await house().holding(cookies.officer)
   await officer.goto('/')
-  await follow(officer, 'ตอบคำขอของเจ้าของข้อมูลส่วนบุคคล')
-  await follow(officer, 'ตอบคำขอ')
+  await follow(officer, 'ข้อมูลส่วนบุคคล')
+  await follow(officer, 'ขอดูและรับสำเนา')
+  await officer.getByRole('link', {name: 'ตอบคำขอ', exact: true}).click()
   await officer.getByRole('radio', {name: 'ดำเนินการตามคำขอ'}).check()
   await box(officer, 'เลขที่หนังสือ').fill('มห 0017.5/1')
   await press(officer, 'บันทึกคำตอบและออกหนังสือ')
