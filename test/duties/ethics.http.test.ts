@@ -1,7 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {kindOn} from '../../src/committee/committee/committee-kind.ts'
 import {composition} from '../../src/committee/committee/standing.ts'
+import {drawLive} from '../../src/duties/evidence/live.ts'
 import {yearFacts} from '../../src/duties/office-year.store.ts'
+import {clockOn} from '../../src/platform/clock.ts'
 import type {Client} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {dutyOffice} from '../support/duties.ts'
@@ -50,6 +52,22 @@ test('the yearly report counts what was recorded, names nobody, and stays as it 
   t.regex(await report(), /ลืมบันทึก/)
   const [judged] = await yearFacts(parts, {ids: [duty.id]})
   t.like(judged?.facts, {ethicsReportSentOn: '2026-10-30', fiscalYearEndsOn: '2026-09-30', giftPolicyDeclaredOn: null})
+})
+
+test('what has not happened yet is neither recorded nor told, and a year is not reported before its last month', async (t) => {
+  const {parts, province, hr, year, at} = await office(t)
+  const now = `/duties/ethics/years/${(await year('ethics', 2570, true)).id}`
+  const wrongIn = async (path: string, body: object) =>
+    Object.keys((await hr.postJson(path, body)).json().error?.fields ?? {})
+  t.deepEqual(await wrongIn(`${now}/activity`, {...activity, heldOn: '30/9/2570'}), ['heldOn'])
+  t.deepEqual(await wrongIn(`${at}/sending`, {sentOn: '31/8/2569', letter: '1'}), ['sentOn'])
+  t.deepEqual(await wrongIn(`${at}/sending`, {sentOn: '1/9/2569', letter: '1'}), [])
+  await hr.postJson(`${at}/activity`, activity)
+  const told = async (day: string) =>
+    JSON.stringify(
+      await drawLive({...parts, clock: clockOn(day)}, parts.db, province, {page: 'ethics-code', fiscalYear: 2569}),
+    ).includes(activity.title)
+  t.deepEqual([await told('2026-03-08'), await told('2026-03-09')], [false, true])
 })
 
 test('a question is read by who asked and by HR; everybody reads the advice in general words', async (t) => {

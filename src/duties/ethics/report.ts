@@ -12,11 +12,11 @@ import {measures, standardsOn} from './ethics.ts'
 type Asked = Parameters<LivePage>[0]
 
 /** Null until the year names who is responsible. */
-async function yearOf({db, provinceId, fiscalYear, t}: Asked) {
+async function yearOf({db, provinceId, fiscalYear, on, t}: Asked) {
   const duty = await dutyOfYear(db, provinceId, 'ethics', fiscalYear)
   const year = duty && (await ethicsYearOf(db, duty.id))
   if (!year) return null
-  const held = await activitiesOf(db, year.dutyId)
+  const held = (await activitiesOf(db, year.dutyId)).filter(({heldOn}) => heldOn <= on)
   const head = ['heldOn', 'activity', 'activityKind', 'attended', 'citizens'].map((name) => t(`duty.field.${name}`))
   const rows = held.map(({heldOn, title, words, kind, staff, citizens}) => [
     formatDay(heldOn, 'th', 'short'),

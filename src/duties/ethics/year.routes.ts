@@ -10,9 +10,11 @@ import {readForm} from '../../platform/http/read-form.ts'
 import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import type {Day} from '../../platform/thai/day.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {inWork, type Work} from '../../platform/work.ts'
 import {type DutyTable, dutyAddress} from '../duty.ts'
+import {dueIn} from '../list/list.ts'
 import {openedYear} from '../year/opened.ts'
 import {addActivity, changeActivity, nameResponsible, sendReport} from './ethics.actions.ts'
 import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
@@ -42,11 +44,13 @@ const activityFields = ({t}: Opened) => [
   field('words', 'textarea', {optional: true, max: 2000, help: 'ethics.forAllHelp'}),
 ]
 
-const activityIn = ({fiscalYear}: DutyTable) =>
+const activityIn = ({fiscalYear}: DutyTable, today: Day) =>
   z.object({
     kind: choice(activityKinds),
     title: requiredText(240),
-    heldOn: thaiDate().refine((day) => fiscalYearOf(day) === fiscalYear, 'ethics.otherYear'),
+    heldOn: thaiDate()
+      .refine((day) => fiscalYearOf(day) === fiscalYear, {error: 'ethics.otherYear', abort: true})
+      .refine((day) => day <= today, 'ethics.dayAhead'),
     staff: wholeNumber(0, 100_000),
     citizens: wholeNumber(0, 1_000_000),
     words: optionalText(2000),
@@ -100,7 +104,7 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
   route(
     ['activity'],
     async (opened) => ({fields: activityFields(opened), values: {citizens: '0'}}),
-    (work, duty, {state}) => addActivity(work, duty.id, readForm(activityIn(duty), state.body)),
+    (work, duty, {state}) => addActivity(work, duty.id, readForm(activityIn(duty, work.today), state.body)),
   )
   route(
     ['activities/:activity', 'correction'],
@@ -122,7 +126,9 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
       }
     },
     (work, duty, {state: {body}, params}) => {
-      const given = readForm(z.object({remove: flag()}), body).remove ? null : readForm(activityIn(duty), body)
+      const given = readForm(z.object({remove: flag()}), body).remove
+        ? null
+        : readForm(activityIn(duty, work.today), body)
       return changeActivity(work, duty.id, String(params.activity), version.parse(body.version), given)
     },
   )
@@ -133,7 +139,7 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
       values: {sentOn: formatDay(parts.clock.today(), 'th', 'numeric')},
     }),
     (work, {id, fiscalYear}, {state}) => {
-      const sentOn = thaiDate().refine((day) => fiscalYearOf(day) >= fiscalYear, 'ethics.otherYear')
+      const sentOn = thaiDate().refine((day) => day >= dueIn(fiscalYear, '09-01'), 'ethics.tooEarly')
       return sendReport(work, parts, id, readForm(z.object({sentOn, letter: requiredText(120)}), state.body))
     },
   )
