@@ -27,8 +27,8 @@ export type WorkOfKind = {
   year?(reading: Reading): Promise<Section>
   /** On the page of an item, above its evidence. */
   item?(reading: Reading, item: ItemTable): Promise<Section>
-  /** The kind has a form of its own for the answer of listed items, and marks them done with `finishItem`. */
-  ownAnswer?: true
+  /** Whether listed items are now answered in a form of the kind's own, which marks them done with `finishItem`. */
+  ownAnswer?(db: Reader, duty: DutyTable): Promise<boolean>
   /** Why the year cannot be closed yet, beside items that are open. */
   hindrances?(db: Reader, duty: DutyTable): Promise<Message[]>
   /** Keeps its own papers as the year closes. */

@@ -127,6 +127,21 @@ test('evidence withdrawn after approval leaves score and document, and is shown 
   t.regex((await hr.get(`${year.address}/pmqa/print?edition=1`)).text, /หลักฐาน 1\.1/)
 })
 
+test('an item that lost its evidence after the review is finished with other evidence, and its answer stays', async (t) => {
+  const office = await pmqaOffice(t)
+  const {hr, post, answer} = office
+  const {address, evidenceId} = await answer('1.1', all)
+  t.is((await hr.get(`${address}/answer`)).status, 404)
+  await submitted(office)
+  await sent(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  await sent(t, hr, `${address}/link`, {title: 'ฉบับที่ถูก', url: 'https://www.example.org/1', onDay: today(office)})
+  t.like((await hr.getJson(address)).json(), {state: 'open', next: [{name: 'answer'}]})
+  const {version, demands} = (await hr.getJson(address)).json()
+  await hr.postJson(`${address}/answer`, {version, met: Object.keys(demands), done: 'yes'})
+  t.is((await hr.getJson(address)).json().state, 'done')
+  t.is((await post(hr, `${address}/pmqa/answer`, texts)).status, 409)
+})
+
 test('the rules judge a year, and its page tells what they found', async (t) => {
   const office = await pmqaOffice(t, 2569)
   const {parts, hr, year} = office

@@ -1,4 +1,5 @@
 import {z} from 'zod'
+import type {Reader} from '../../platform/db/database.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {choices, flag, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
@@ -13,10 +14,9 @@ import {fiscalYearEnd} from '../../platform/thai/fiscal-year.ts'
 import {assertUnchanged} from '../../platform/with-events.ts'
 import {inWork} from '../../platform/work.ts'
 import {dutyAddress, type ItemTable, itemAddress} from '../duty.ts'
-import {works} from '../works.ts'
 import {openedYear} from '../year/opened.ts'
 import {addItem, answerItem, changeItem, reopenItem, waiveItem} from './item.actions.ts'
-import {itemForm, type Opened, reasonField} from './item-form.ts'
+import {hasOwnAnswer, itemForm, type Opened, reasonField} from './item-form.ts'
 import {ownerOptions, possibleOwners} from './owner.store.ts'
 
 const versionIn = ({state}: Ctx) => z.coerce.number().int().catch(0).parse(state.body.version)
@@ -49,8 +49,9 @@ async function itemFields({parts, duty}: Pick<Opened, 'parts' | 'duty'>, own: bo
 
 const demandsOf = ({demands}: ItemTable): string[] => JSON.parse(demands)
 
-function answerForm({item}: Opened) {
-  if (works[item.kind]?.ownAnswer && item.listed) throw notFound()
+async function answerForm(opened: Opened, db: Reader = opened.parts.db) {
+  if (await hasOwnAnswer(db, opened)) throw notFound()
+  const {item} = opened
   const [demands, met] = [demandsOf(item), JSON.parse(item.met) as string[]]
   const options = demands.map((label, at) => ({value: String(at), label}))
   const check = {name: 'met', kind: 'checkboxes', label: 'dutyItem.field.met', options, optional: true} as const
@@ -105,10 +106,10 @@ export function itemFormRoutes(router: Routes, parts: Parts): void {
   route({
     name: 'answer',
     by: 'answer',
-    form: async (opened) => answerForm(opened),
-    act(work, opened, ctx) {
+    form: answerForm,
+    async act(work, opened, ctx) {
       const {item} = opened
-      const {met, ...given} = readForm(answerForm(opened).input, ctx.state.body)
+      const {met, ...given} = readForm((await answerForm(opened, work.db)).input, ctx.state.body)
       // the ticks count the demands as they were on the page
       assertUnchanged(item, versionIn(ctx))
       const ticked = demandsOf(item).filter((_, at) => met.includes(String(at)))

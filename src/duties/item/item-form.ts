@@ -1,4 +1,6 @@
 // A form at the address of an item.
+
+import type {Reader} from '../../platform/db/database.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import type {FieldDefinition, FormValues} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
@@ -7,6 +9,7 @@ import {show} from '../../platform/http/page.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {inWork, type Work} from '../../platform/work.ts'
 import {itemAddress} from '../duty.ts'
+import {works} from '../works.ts'
 import {openedItem} from '../year/opened.ts'
 
 export type Opened = Awaited<ReturnType<typeof openedItem>>
@@ -45,6 +48,9 @@ export const itemForm = (parts: Parts, {name, below = '', by, form, act}: ItemFo
     return {location, said: {key: 'dutyItem.said'}}
   },
 })
+
+export const hasOwnAnswer = async (db: Reader, {duty, item}: Opened): Promise<boolean> =>
+  item.listed === 1 && Boolean(await works[item.kind]?.ownAnswer?.(db, duty))
 
 export const reasonField: FieldDefinition = {
   name: 'reason',

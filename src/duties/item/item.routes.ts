@@ -9,6 +9,7 @@ import {dutyName, evidenceOf} from '../duty.store.ts'
 import {type EvidenceTable, evidenceAddress, evidenceSubject, itemAddress, itemSubject} from '../duty.ts'
 import {works} from '../works.ts'
 import {openedItem, sectionsOf} from '../year/opened.ts'
+import {hasOwnAnswer} from './item-form.ts'
 import {standingOfItem} from './standing.store.ts'
 import {itemRows} from './standing.ts'
 
@@ -18,10 +19,9 @@ export function itemRoutes(router: Routes, parts: Parts): void {
   router.get(itemAddress(':id'), (ctx) => showItem(ctx as Ctx, parts))
 }
 
-function waysOf({item, may, t, parts}: Opened, shown: readonly EvidenceTable[]) {
-  const {id, state, kind, listed} = item
+function waysOf({item, may, t, parts}: Opened, shown: readonly EvidenceTable[], own: boolean) {
+  const {id, state} = item
   const [answers, keeps] = [may.answer && state !== 'dropped', may.keep && state !== 'dropped']
-  const own = works[kind]?.ownAnswer && listed === 1
   const offered = livePagesOf(parts).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
   const first = state === 'open' && shown.length === 0 && !own
   const way = (shows: boolean, name: string, next = false) =>
@@ -84,7 +84,7 @@ async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
     badge: row?.badge ?? null,
     demands: (JSON.parse(item.demands) as string[]).map((text) => ({text, met: met.includes(text)})),
     evidence: await evidenceShown(opened, rows),
-    ...sectionsOf(section, waysOf(opened, shown)),
+    ...sectionsOf(section, waysOf(opened, shown, await hasOwnAnswer(parts.db, opened))),
     facts: [
       ...fact('owner', standing.owner ?? t('dutyItem.nobody'), standing.owner && (row?.lacks ?? null)),
       ...fact('dueOn', formatDay(item.dueOn, lang, 'long')),

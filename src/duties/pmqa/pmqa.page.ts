@@ -194,7 +194,8 @@ async function item(reading: Reading, row: ItemTable): Promise<Section> {
 }
 
 export const pmqaWork: WorkOfKind = {
-  ownAnswer: true,
+  // once the answers are fixed, the usual form finishes an item that is still open
+  ownAnswer: async (db, duty) => !hasReached((await standingNow(db, duty)).stage, 'reviewed'),
   year,
   item,
   copy: copyYear,
