@@ -64,6 +64,14 @@ test('a gift beyond custom is reported, ordered back, returned and closed', asyn
   t.is((await official.get(`${address}/print?as=word`)).headers.get('content-type'), wordType)
 })
 
+test('the printed report offers only the decisions that can be recorded', async (t) => {
+  const {official, report} = await giftOffice(t)
+  const offered = async (value1: string) =>
+    (await official.get(`${(await report(official, {value1})).address}/print`)).text.match(/(?<=\) )ให้(ส่ง|รับ)/g)
+  t.deepEqual(await offered('3,000'), ['ให้ส่ง', 'ให้ส่ง', 'ให้รับ'])
+  t.deepEqual(await offered('3,000.01'), ['ให้ส่ง', 'ให้ส่ง'])
+})
+
 test('a small gift and one from a relative may be kept; one given back at once is closed by its decision', async (t) => {
   const {official, governor, report} = await giftOffice(t)
   for (const more of [{value1: '3,000'}, {giverIs: 'relative'}] as Record<string, string>[]) {

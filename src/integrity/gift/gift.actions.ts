@@ -66,7 +66,7 @@ export const mayBeKept = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw
   giverIs === 'relative' || amount <= law('customaryBaht', receivedOn) * 100
 
 /** What was given back or handed over already can only be approved of. */
-const rulingsOf = (gift: GiftTable, law: GiftLaw): GiftOutcome[] =>
+export const rulingsOf = (gift: GiftTable, law: GiftLaw): GiftOutcome[] =>
   gift.outcome ? [gift.outcome] : outcomes.filter((each) => each !== 'kept' || mayBeKept(gift, law))
 
 const ruled = {ruling: choice(outcomes), rulingWords: optionalText(2000)}

@@ -7,8 +7,9 @@ import type {Day} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import {interestsAddress} from '../interest/interest.ts'
 import {factsOf, waysOf} from '../record-form.ts'
-import {giftForms, isChangeable} from './gift.actions.ts'
+import {giftForms, isChangeable, rulingsOf} from './gift.actions.ts'
 import {giftAddress, giftName, giftSubject, giftsAddress, itemsOf, policiesAddress} from './gift.ts'
+import type {GiftLaw} from './law.ts'
 import type {GiftTable} from './tables.ts'
 
 export type PageReader = {ability: Ability; lang: Lang; t: Translate}
@@ -119,7 +120,7 @@ const long = (day: Day) => formatDay(day, 'th', 'long')
 const said = (...words: (string | null | false)[]) => words.filter(Boolean).join(' ')
 
 /** The report in the order of the regulation's own form, with the decision under it. */
-export function giftSheet(gift: GiftTable, {office, governor}: {office: string; governor: string}) {
+export function giftSheet(gift: GiftTable, {office, governor}: {office: string; governor: string}, law: GiftLaw) {
   const {reporter, post, agency, receiver, relation, knownOn, giver, giverAddress, ruling, outcome, settledOn} = gift
   const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : governor
   const table: PaperBlock = {
@@ -154,7 +155,11 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
     ...memo({title, day: gift.reportedOn, to, from: agency ?? office, document, letter: gift.sentUpLetter}),
     back: giftAddress(gift.id),
     signature: [`(${reporter})`, ...(post && post !== reporter ? [post] : [])],
-    ruling: ruling && said(thai(`gift.ruling.${ruling}`), gift.rulingWords),
+    ruling: ruling
+      ? said(thai(`gift.ruling.${ruling}`), gift.rulingWords)
+      : rulingsOf(gift, law)
+          .map((each) => `(${'\u00a0'.repeat(3)}) ${thai(`gift.ruling.${each}`)}`)
+          .join(' '),
     decider: gift.decidedOn ? [`(${gift.decidedByName})`, long(gift.decidedOn)] : [`(${' '.repeat(46)})`, to],
     outcome:
       outcome && settledOn && said(thai(`gift.outcome.${outcome}`), `เมื่อวันที่ ${long(settledOn)}`, gift.settledWords),

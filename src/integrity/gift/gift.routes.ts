@@ -85,7 +85,7 @@ async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
     ctx,
     parts,
     'integrity/gift/print',
-    giftSheet(gift, {...names, governor: postOf('governor', names)}),
+    giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(parts, parts.db)),
   )
 }
 
