@@ -38,11 +38,18 @@ test('the copies of the example’s officials are in Thai words, and hold no app
           codes.add(`${heading} ${fact}`)
     }
   t.deepEqual([...codes], [])
+  t.deepEqual(
+    (await copiedTables(db)).filter(({table}) => /import/i.test(table)),
+    [],
+    'an uploaded table may tell of anybody',
+  )
 
   const [appraised, ordered] = ['ตัวชี้วัดและสมรรถนะที่ประเมิน', 'คำสั่งที่เกี่ยวกับตน']
   const has = async (heading: string) =>
     (await rowsOf(headings.get(heading) ?? '')).some((block) => block.heading === heading)
   t.deepEqual([await has(appraised), await has(ordered)], [true, true])
+  const items = (await rowsOf(headings.get(appraised) ?? '')).find(({heading}) => heading === appraised)
+  for (const row of items?.table?.rows ?? []) t.regex(row.join(' '), /รอบการประเมิน: .*รอบที่ \d/)
   await db.updateTable('appraisal').set({state: 'reviewed'}).execute()
   await db.updateTable('personnelOrder').set({secret: 1}).execute()
   t.deepEqual([await has(appraised), await has(ordered)], [false, false])

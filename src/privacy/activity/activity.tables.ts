@@ -41,6 +41,7 @@ export const ownActivities = {
     appraisal: {subject: 'AppraisalResult', by: 'appraisalId'},
     appraisal_opinion: never,
     agreement: {subject: 'Agreement', by: 'agreementId'},
+    agreement_import: never,
     indicator: never,
     unit_assessor: himself,
   },

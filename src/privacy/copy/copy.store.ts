@@ -67,6 +67,11 @@ async function rowsIn(parts: Parts, it: CopiedTable, among: [string, string[]][]
   return rows.filter((row) => !row.supersededAt && !row.removed && !row.pending)
 }
 
+const byId = (row: Row) => [String(row.id), row] as const
+
+/** The parts of several forms or plans stand in one table, so each says of which round or year it is. */
+const periodOf = ({roundId, fiscalYear}: Row = {}): Row => (roundId ? {roundId} : fiscalYear ? {fiscalYear} : {})
+
 /** His own rows, and the rows that name nobody and belong to one of those. */
 export async function rowsAbout(parts: Parts, person: Person): Promise<(CopiedTable & {rows: Row[]})[]> {
   const tables = await copiedTables(parts.db)
@@ -78,10 +83,12 @@ export async function rowsAbout(parts: Parts, person: Person): Promise<(CopiedTa
     if (owner && gates) found.set(it, await rowsIn(parts, it, [owner], gates))
   }
   for (const it of tables.filter((each) => ownerOf(each, person) === null)) {
-    const ids = [...found].flatMap(([{code}, rows]) => (code === it.code ? rows.map(({id}) => String(id)) : []))
+    const parents = new Map([...found].flatMap(([{code}, rows]) => (code === it.code ? rows : [])).map(byId))
     const links = it.columns.filter((column) => column.endsWith('Id'))
-    const among = links.map((column): [string, string[]] => [column, ids])
-    found.set(it, await rowsIn(parts, it, among, []))
+    const among = links.map((column): [string, string[]] => [column, [...parents.keys()]])
+    const parentOf = (row: Row) => links.map((column) => parents.get(String(row[column]))).find(Boolean)
+    const rows = (await rowsIn(parts, it, among, [])).map((row) => ({...periodOf(parentOf(row)), ...row}))
+    found.set(it, rows)
   }
   return tables.flatMap((it) => (found.get(it)?.length ? [{...it, rows: found.get(it) ?? []}] : []))
 }

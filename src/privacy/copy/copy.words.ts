@@ -19,7 +19,7 @@ const named: Record<string, string> = {
 }
 
 const ofProgram =
-  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|agencies|framework|certifiedAt|scopeKind|assigned|place|scale|deed)$/
+  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed)$/
 const keysAndOthers =
   /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party|superiorName)/
 /** The day of a case would tell of a docket. */
@@ -132,7 +132,7 @@ export async function rowInWords(parts: Parts, it: CopiedTable, row: Row, names:
   const first = Object.keys(wordsAt('held.field') ?? {})
   const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
   const isEntry = it.table === 'officialEntry'
-  const columns = it.columns.filter((column) => isTold(column) && !(isEntry && column === 'kind'))
+  const columns = Object.keys(row).filter((column) => isTold(column) && !(isEntry && column === 'kind'))
   const facts = columns
     .sort((one, other) => place(one) - place(other))
     .flatMap((column) => {
