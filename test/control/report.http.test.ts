@@ -52,6 +52,19 @@ test('the report is signed with its four forms, names who did not send, and is s
   t.is(await live('control-report', 2570), null)
 })
 
+test('the governor is told first that the auditors found the control inadequate', async (t) => {
+  const {call, secretary, send, decide, auditor, chief, governor} = await officeOf(t)
+  const {report, reviewed} = await call()
+  await reviewed()
+  const first = await send(secretary, `${report}/proposal`)
+  t.notRegex((await governor.client.get(first)).text, /ต่างจากคำรับรอง/)
+  await decide(first, 'return', {returnTo: '0', words: 'ขอดูอีกครั้ง'})
+  await send(auditor, `${report}/review`, {opinion: 'inadequate', observations: 'ไม่มีการแบ่งแยกหน้าที่'})
+  await send(chief, `${report}/review/signature`)
+  const second = await send(secretary, `${report}/proposal`)
+  t.regex((await governor.client.get(second)).text, /ยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค\.1.*หนังสือรับรอง/s)
+})
+
 test('any change after the review voids it, and saving the same words does not', async (t) => {
   const {call, secretary, send, chief} = await officeOf(t)
   const {report, reviewed, merge, review, first, second, state} = await call()

@@ -12,6 +12,7 @@ const standard = 'หลักเกณฑ์กระทรวงการค�
 const assurance =
   'โดยมีวัตถุประสงค์เพื่อให้ความมั่นใจอย่างสมเหตุสมผลว่า ภารกิจของหน่วยงานจะบรรลุวัตถุประสงค์ของการควบคุมภายใน ด้านการดำเนินงานที่มีประสิทธิผล ประสิทธิภาพ ด้านการรายงานที่เกี่ยวกับการเงินและไม่ใช่การเงินที่เชื่อถือได้ ทันเวลา และโปร่งใส รวมทั้งด้านการปฏิบัติตามกฎหมาย ระเบียบ และข้อบังคับที่เกี่ยวข้องกับการดำเนินงาน'
 const adequate = `มีความเพียงพอ ปฏิบัติตามอย่างต่อเนื่อง และเป็นไปตาม${standard}`
+const contradicted = 'โดยเห็นว่าการควบคุมภายในยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค.1'
 
 const governorOf = ({province}: Merged) => `ผู้ว่าราชการ${province}`
 
@@ -120,6 +121,7 @@ export const certificatePaper: PaperKind = {
     const merged = report && mergedOf(report)
     if (!report || !merged || review?.state !== 'signed' || !review.signedOn) return null
     const {sent, missing, province} = merged
+    const differing = review.opinion === 'inadequate' ? ` ${contradicted}` : ''
     const leaves = [formOne(report, merged), formSix(report, merged, review)]
     const annexes = [signedByGovernor[4](report, merged), signedByGovernor[5](report, merged)]
     return {
@@ -128,7 +130,7 @@ export const certificatePaper: PaperKind = {
       title: `รายงานการประเมินผลการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${report.fiscalYear}`,
       amount: null,
       document: {
-        opening: `ฝ่ายเลขานุการได้รวมผลการประเมินการควบคุมภายในของ ${sent} หน่วยงาน จากที่แจ้งให้ประเมิน ${sent + missing.length} หน่วยงาน และผู้ตรวจสอบภายในได้สอบทานแล้วเมื่อวันที่ ${longDay(review.signedOn)} ดังนี้`,
+        opening: `ฝ่ายเลขานุการได้รวมผลการประเมินการควบคุมภายในของ ${sent} หน่วยงาน จากที่แจ้งให้ประเมิน ${sent + missing.length} หน่วยงาน และผู้ตรวจสอบภายในได้สอบทานแล้วเมื่อวันที่ ${longDay(review.signedOn)}${differing} ดังนี้`,
         blocks: [...leaves, ...annexes].flatMap(within),
         closing: 'จึงเรียนมาเพื่อโปรดพิจารณาลงนามในแบบ ปค.1 ปค.4 และ ปค.5',
       },
