@@ -41,12 +41,15 @@ export async function keepLetter(
   const row = id === null ? null : await letters.held(work, id, 'keep', version)
   const [kept] = keptUnits(work.actor)
   if (!kept) throw forbidden()
+  const unitId = row?.unitId ?? (await provinceOfUnit(work.db, kept))
+  const {number, datedOn} = given
+  const same = letters.all(work.db, work.ability).where((where) => where.and({unitId, number, datedOn}))
   refuse(
+    [(await same.execute()).some((other) => other.id !== id), 'number', 'there'],
     [given.datedOn > work.today, 'datedOn', 'notYet'],
     [given.datedOn > (row?.answeredOn ?? given.datedOn), 'datedOn', 'afterAnswer'],
     [given.dueOn !== null && given.dueOn < given.datedOn, 'dueOn', 'beforeLetter'],
   )
-  const unitId = row?.unitId ?? (await provinceOfUnit(work.db, kept))
   if (row) await letters.change(work, row, given)
   const subjectId = row?.id ?? (await letters.add(work, 'keep', {...given, unitId}))
   await attachAll(work, uploads, {subject: 'CommissionLetter', subjectId, unitId})

@@ -38,9 +38,11 @@ test('a letter stands in the work of HR until somebody has answered it', async (
   const letter = {number: 'ว 2', title: 'สำรวจกำลังคน', datedOn: '5/1/2570'}
   t.is((await send(`${letters}/new`, {...letter, dueOn: '4/1/2570'})).status, 422)
   const at = (await send(`${letters}/new`, {...letter, dueOn: '14/1/2570'})).location ?? ''
+  t.regex((await send(`${letters}/new`, letter)).text, /ลงรับไว้แล้ว/)
+  t.is((await send(`${at}/change`, {...letter, dueOn: '13/1/2570', version: '1'})).status, 303)
   t.regex((await hr.get('/')).text, /ว 2 สำรวจกำลังคน/)
   t.is((await page(at)).state.label, 'เลยกำหนดตอบ')
-  const answer = {answerer: 'นางสุดา', answer: 'ส่งทางระบบ', answeredOn: '15/1/2570', version: '1'}
+  const answer = {answerer: 'นางสุดา', answer: 'ส่งทางระบบ', answeredOn: '15/1/2570', version: '2'}
   const chief = await as({roles: ['head-of-office']})
   t.is((await chief.post(`${at}/answer`, answer)).status, 403)
   t.is((await hr.post(`${at}/answer`, {...answer, answeredOn: '16/1/2570'})).status, 422)
