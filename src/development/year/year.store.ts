@@ -84,7 +84,7 @@ export async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
 }
 
 /** The hours of training in the files, and of other activities that were done, by official. */
-export async function hoursIn(db: Reader, fiscalYear: number, people: string[] | Expression<{id: string}>) {
+export async function hoursIn(db: Reader, fiscalYear: number, people: string[] | Expression<string>) {
   const [trainings, activities] = await Promise.all([
     db
       .selectFrom('officialEntry')
@@ -129,7 +129,7 @@ export async function figuresOf(db: Reader, year: Year, today: Day) {
     yearPlanOf(db, year),
     coursesOf(db, year),
     measuresOn(db, end < today ? end : today),
-    hoursIn(db, year.fiscalYear, staff.select('official.id')),
+    hoursIn(db, year.fiscalYear, staff.select('official.id').$asScalar()),
     staff.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
     db
       .selectFrom('individualPlan')
