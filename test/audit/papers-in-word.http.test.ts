@@ -129,6 +129,9 @@ const readers = {
 
 const onServer = Boolean(process.env.TEST_DATABASE_SERVER)
 
+/** A paper that no link leads to is missed after so many pages of each kind, not after all pages. */
+const deepest = 40
+
 type Step = {reader: string; address: string}
 
 /** Records with papers that few others of their kind have, which would take thousands of pages to come to. */
@@ -180,14 +183,15 @@ async function firstPapers(): Promise<Map<string, Paper>> {
   for (;;) {
     const count = ahead.findIndex((steps) => steps.length > 0)
     // a kind that is not known yet is looked for on the embedded database
-    if (count < 0 || (papers.size >= kinds.length && (onServer || count > 0))) return papers
+    if (count < 0 || count > deepest || (papers.size >= kinds.length && (onServer || count > 0))) return papers
     const {reader, address} = ahead[count]?.shift() as Step
     const kind = kindOf(address)
     if (papers.has(kind)) continue
     const {text, status} = await as(reader).get(address)
     if (status !== 200) continue
     if (text.includes('class="sheet-page"')) papers.set(kind, {kind, address, html: text, reader})
-    else for (const [, href = ''] of text.matchAll(/<a [^>]*href="(\/[^"#]*)/g)) add(reader, meant(href))
+    else
+      for (const [, href = ''] of text.matchAll(/<a [^>]*href="(\/[^"]*)/g)) add(reader, meant(href).replace(/#.*/, ''))
   }
 }
 
