@@ -1,6 +1,6 @@
 // Control and risk in the example province: last year reported and sent, this year's plan in force and its call out.
 import {actingOn} from '../audit/index.ts'
-import {exampleYears} from '../duties/index.ts'
+import {exampleOpenness, exampleYears} from '../duties/index.ts'
 import {unitNamed} from '../personnel/index.ts'
 import {sign} from '../platform/decision/index.ts'
 import type {Parts} from '../platform/slice.ts'
@@ -130,4 +130,5 @@ export async function demo(parts: Parts): Promise<void> {
   const treasury = (await assessmentsOf(parts.db, id)).find((each) => each.unitId === agencies[0])
   await now('unit-head', (work) => copyEarlier(work, treasury?.id ?? ''))
   await exampleYears(parts, 'control', secretary)
+  await exampleOpenness(parts)
 }

@@ -17,6 +17,8 @@ export {type DutyKind, dutiesAddress, dutyAddress, dutySubject} from './duty.ts'
 
 export const openDuty = later(async () => (await import('./year/year.actions.ts')).openDuty)
 export const exampleYears = later(async () => (await import('./example-years.ts')).exampleYears)
+/** For the last slice whose live pages the example publishes. */
+export const exampleOpenness = later(async () => (await import('./openness/demo.ts')).opennessDemo)
 
 const itemTasks = later(async () => (await import('./my-work.ts')).itemTasks)
 const adviceTasks = later(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)

@@ -12,6 +12,9 @@ test('the example published all of last year, and its audit results name no agen
     disclosureItemsUnpublished: 0,
     giftReportPublishedOn: '2026-04-20',
   })
+  const rows = await parts.db.selectFrom('disclosure').select('pages').where('url', 'is', null).execute()
+  const produced = rows.flatMap(({pages}) => JSON.parse(pages))
+  for (const page of ['development-plan', 'corruption-risks']) t.true(produced.includes(page), page)
   const results = String(await linesOf({parts, province}, 'audit-results', 2569))
   t.regex(results, /ข้อตรวจพบที่แจ้งหน่วยรับตรวจระหว่างปี \| [1-9]/)
   t.notRegex(results, /สำนักงาน|ที่ทำการ/)
