@@ -1,21 +1,29 @@
 import {agreementAddresses} from './agreement-addresses.ts'
+import {apiAddresses} from './api-addresses.ts'
 import {appraisalAddresses} from './appraisal-addresses.ts'
+import {calendarAddresses} from './calendar-addresses.ts'
 import {calibrationAddresses} from './calibration-addresses.ts'
 import {centreAddresses} from './centre-addresses.ts'
 import {controlAddresses} from './control-addresses.ts'
 import {developmentAddresses} from './development-addresses.ts'
+import {dispatchAddresses} from './dispatch-addresses.ts'
 import {dutyAddresses} from './duty-addresses.ts'
 import {ethicsAddresses} from './ethics-addresses.ts'
+import {factorAddresses} from './factor-addresses.ts'
 import {giftAddresses} from './gift-addresses.ts'
 import {integrityAddresses} from './integrity-addresses.ts'
 import {liaisonAddresses} from './liaison-addresses.ts'
+import {mailAddresses} from './mail-addresses.ts'
 import {matrixAddresses} from './matrix-addresses.ts'
 import {meetingAddresses} from './meeting-addresses.ts'
+import {noticeAddresses} from './notice-addresses.ts'
 import {opennessAddresses} from './openness-addresses.ts'
 import {pmqaAddresses} from './pmqa-addresses.ts'
 import {privacyAddresses} from './privacy-addresses.ts'
 import {qualityAddresses} from './quality-addresses.ts'
 import {retentionAddresses} from './retention-addresses.ts'
+import {searchAddresses} from './search-addresses.ts'
+import {signOnAddresses} from './sign-on-addresses.ts'
 
 /** The people of the example province who send the requests. */
 export type Who =
@@ -226,6 +234,14 @@ export const addresses: Record<string, May> = {
   ...matrixAddresses,
   ...integrityAddresses,
   ...centreAddresses,
+  ...mailAddresses,
+  ...noticeAddresses,
+  ...calendarAddresses,
+  ...dispatchAddresses,
+  ...searchAddresses,
+  ...signOnAddresses,
+  ...factorAddresses,
+  ...apiAddresses,
   ...dutyAddresses,
   ...giftAddresses,
   ...developmentAddresses(officials),

@@ -1,0 +1,3 @@
+import type {May} from './addresses.ts'
+
+export const noticeAddresses: Record<string, May> = {}

@@ -1,0 +1,3 @@
+import type {May} from './addresses.ts'
+
+export const signOnAddresses: Record<string, May> = {}
