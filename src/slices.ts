@@ -10,6 +10,7 @@ import {integrity} from './integrity/index.ts'
 import {performance} from './performance/index.ts'
 import {personnel} from './personnel/index.ts'
 import {backup} from './platform/backup/index.ts'
+import {calendar} from './platform/calendar/index.ts'
 import {decision} from './platform/decision/index.ts'
 import {documents} from './platform/documents/index.ts'
 import {exports} from './platform/exports/index.ts'
@@ -44,6 +45,7 @@ export const slices: Slice[] = [
   trail,
   health,
   backup,
+  calendar,
   personnel,
   compliance,
   audit,

@@ -28,6 +28,8 @@ export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.t
 
 export const conflictsAmong = later(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)
 
+export const meetingEntry = later(async () => (await import('./meeting/meeting.calendar.ts')).meetingEntry)
+
 const source = () => import('./offer/source.actions.ts')
 export const offerSecret = later(async () => (await source()).offerSecret)
 export const peopleReached = later(async () => (await source()).peopleReached)
@@ -57,6 +59,7 @@ export const committee: Slice = {
   judged: [judgedCommittee, judgedMeeting, judgedResolution],
   panels: later(async () => (await import('./panels.ts')).panels),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
+  calendar: {entries: later(async () => (await import('./meeting/meeting.calendar.ts')).meetingEntries)},
   listeners: (parts) => [
     {
       hears: [itemSubject, resolutionSubject, meetingSubject],

@@ -106,6 +106,17 @@ export const nextMeetings = (db: Reader, ability: Ability, today: string, most: 
     .limit(sql.lit(most))
     .execute()
 
+export const meetingsBetween = (
+  db: Reader,
+  ability: Ability,
+  days: {from: string; to: string},
+): Promise<MeetingRow[]> =>
+  withCommittee(db)
+    .where(visible(ability, 'read', 'Meeting', 'meeting'))
+    .where('meeting.heldOn', '>=', days.from)
+    .where('meeting.heldOn', '<=', days.to)
+    .execute()
+
 /** For the committee's own letters, whoever reads them. */
 export const meetingById = (db: Reader, id: string): Promise<MeetingRow | undefined> =>
   withCommittee(db).where('meeting.id', '=', id).executeTakeFirst()
