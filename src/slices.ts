@@ -18,6 +18,7 @@ import {files} from './platform/files/index.ts'
 import {health} from './platform/health/index.ts'
 import {identity} from './platform/identity/index.ts'
 import {jobs} from './platform/jobs/index.ts'
+import {mail} from './platform/mail/index.ts'
 import {mandates} from './platform/mandate/index.ts'
 import {registers} from './platform/register/index.ts'
 import {settings} from './platform/settings/index.ts'
@@ -38,6 +39,7 @@ export const slices: Slice[] = [
   documents,
   registers,
   jobs,
+  mail,
   files,
   exports,
   tables,

@@ -2,6 +2,7 @@
 // an example.
 import {join, resolve} from 'node:path'
 import {z} from 'zod'
+import {type MailConfig, readMailConfig} from './mail/mail-config.ts'
 
 const port = z.coerce.number().int().min(0).max(65535)
 const day = z.string().regex(/^\d{4}-\d\d-\d\d$/)
@@ -64,6 +65,7 @@ export type Config = {
   logLevel: (typeof logLevels)[number]
   tls: {cert: string; key: string} | null
   trustedProxies: string[]
+  mail: MailConfig | null
   today: string | null
   demo: boolean
 }
@@ -106,6 +108,7 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
     logLevel: read('LOG_LEVEL'),
     tls: cert && key ? {cert, key} : null,
     trustedProxies: (read('TRUSTED_PROXIES') ?? '').split(/[, ]+/).filter(Boolean),
+    mail: readMailConfig(env, options.demo === true, wrong),
     today: read('TODAY') ?? null,
     demo: options.demo === true,
   }

@@ -152,6 +152,9 @@ export const housekeeping = new Set([
   'issued_paper',
   'submission',
   'job',
+  // the outbox; what a mail tells of is in the trail
+  'mail',
+  'mail_piece',
   // requests; what is taken out of it, and how far it reaches, is in the trail
   'traffic_line',
   'session',

@@ -35,6 +35,8 @@ export const ownActivities = {
     traffic: never,
     submission: never,
     job: never,
+    mail: never,
+    mail_address: himself,
     decision: never,
   },
   performance: {

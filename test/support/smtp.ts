@@ -1,0 +1,109 @@
+// A real mail server with TLS and a password, for one test:
+//   const smtp = await withMail(t, parts, client.url)
+//   await giveAddress(parts, accountId, 'somchai@example.go.th')
+//   const [mail] = await smtp.deliver()
+import {execFileSync} from 'node:child_process'
+import type {AddressInfo, Socket} from 'node:net'
+import type {ExecutionContext} from 'ava'
+import {type ParsedMail, simpleParser} from 'mailparser'
+import {SMTPServer, type SMTPServerOptions} from 'smtp-server'
+import {sendDue} from '../../src/platform/mail/index.ts'
+import type {MailConfig} from '../../src/platform/mail/mail-config.ts'
+import type {Parts} from '../../src/platform/slice.ts'
+
+/** `rcpt` is the address that the server was given; `links` are those of the text. */
+export type Received = ParsedMail & {rcpt: string; links: string[]; secure: boolean}
+
+let made: {key: string; cert: string} | undefined
+
+/** For 127.0.0.1, signed by itself. */
+export function certificate() {
+  if (made) return made
+  const ask = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout - -subj /CN=test
+    -addext subjectAltName=IP:127.0.0.1`
+  const pem = execFileSync('openssl', ask.split(/\s+/), {encoding: 'utf8', stdio: 'pipe'})
+  const at = pem.indexOf('-----BEGIN CERTIFICATE')
+  made = {key: pem.slice(0, at), cert: pem.slice(at)}
+  return made
+}
+
+const answer = (responseCode: number, text: string) => Object.assign(new Error(text), {responseCode})
+
+export async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPServerOptions = {}) {
+  const smtp = {
+    received: [] as Received[],
+    /** `down` drops connections, `hang` never greets, `hang-after-data` takes a mail and never says so. */
+    mode: 'up' as 'up' | 'down' | 'hang' | 'hang-after-data',
+    /** Addresses with the code they are answered with: 550 for good, 450 for now. */
+    refuse: new Map<string, number>(),
+    connections: 0,
+  }
+  const server = new SMTPServer({
+    ...certificate(),
+    disableReverseLookup: true,
+    closeTimeout: 1,
+    onConnect: (_session, done) => (smtp.mode === 'hang' ? undefined : done()),
+    onAuth: ({username, password}, _session, done) =>
+      username === 'mukda' && password === 'p@ss word' ? done(null, {user: username}) : done(answer(535, 'No')),
+    onRcptTo({address}, _session, done) {
+      const code = smtp.refuse.get(address)
+      done(code ? answer(code, `<${address}> is not taken`) : null)
+    },
+    async onData(stream, {envelope, secure}, done) {
+      const mail = await simpleParser(stream, {skipTextToHtml: true})
+      const links = mail.text?.match(/https?:\/\/\S+/g) ?? []
+      smtp.received.push({...mail, rcpt: envelope.rcptTo.map(({address}) => address).join(), links, secure})
+      if (smtp.mode !== 'hang-after-data') done()
+    },
+    ...options,
+  })
+  server.on('error', () => {})
+  server.server.on('connection', (socket: Socket) => {
+    smtp.connections += 1
+    if (smtp.mode === 'down') socket.destroy()
+  })
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  t.teardown(() => new Promise<void>((resolve) => server.close(resolve)))
+  return Object.assign(smtp, {port: (server.server.address() as AddressInfo).port})
+}
+
+/** Sets mail up for these parts. Links in mail begin with `site`. */
+export async function withMail(
+  t: Pick<ExecutionContext, 'teardown'>,
+  parts: Parts,
+  site = 'https://mukda.example.go.th',
+  options: SMTPServerOptions = {},
+) {
+  const smtp = await smtpServer(t, options)
+  const config: MailConfig = {
+    host: '127.0.0.1',
+    port: smtp.port,
+    tls: options.secure ? 'at-once' : 'demanded',
+    auth: {user: 'mukda', pass: 'p@ss word'},
+    ca: certificate().cert,
+    from: {name: 'มุกดา', address: 'mukda@example.go.th'},
+    site,
+  }
+  parts.config.mail = config
+  return Object.assign(smtp, {
+    config,
+    /** Sends what is due, as the program does every second, and returns what arrived by it. */
+    async deliver(): Promise<Received[]> {
+      const before = smtp.received.length
+      await sendDue(parts, smtp.mode.startsWith('hang') ? {patienceMs: 1500} : {})
+      return smtp.received.slice(before)
+    },
+  })
+}
+
+/** As if the person had confirmed it. */
+export async function giveAddress(parts: Parts, accountId: string, address: string): Promise<void> {
+  await parts.db.deleteFrom('mailAddress').where('accountId', '=', accountId).execute()
+  await parts.db.insertInto('mailAddress').values({accountId, address, confirmedAt: parts.clock.now()}).execute()
+}
+
+/** Moves the clock of these parts on, to where mail that was put off is due. */
+export function minutesLater(parts: Parts, minutes: number): void {
+  const {now} = parts.clock
+  parts.clock.now = () => new Date(Date.parse(now()) + minutes * 60_000).toISOString()
+}
