@@ -4,6 +4,7 @@ import type {Database} from '../db/database.ts'
 import {inEmpty} from '../db/dialect-fill.ts'
 import {tablesOf} from '../db/dialect-tables.ts'
 import {LaterVersion, migrate, pendingMigrations} from '../db/migrator.ts'
+import {asRestored} from '../mail/index.ts'
 import type {Keys} from '../secrets.ts'
 import {fromJson, type Head, type Piece} from './backup.ts'
 import {DamagedBackup, ForeignBackup, readSealed} from './sealed-file.ts'
@@ -33,10 +34,8 @@ export async function restoreBackup(db: Kysely<Database>, keys: Keys, file: stri
     for await (const text of readSealed(file, keys)) {
       const {table, columns, rows} = JSON.parse(text) as Partial<Piece>
       if (!table || !columns || !rows) continue
-      await insert(
-        table,
-        rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, fromJson(row[at])]))),
-      )
+      const named = rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, fromJson(row[at])])))
+      await insert(table, table === 'mail' ? named.map((row) => asRestored(row, madeAt)) : named)
       counted.records += rows.length
       if (table === 'file') counted.attachments += rows.length
     }

@@ -7,6 +7,7 @@ import {called} from '../called.ts'
 import {databaseVersion, triggersOn} from '../db/dialect-measure.ts'
 import {pendingMigrations} from '../db/migrator.ts'
 import {jobsInTrouble} from '../jobs/index.ts'
+import {hasMail, mailCheck} from '../mail/index.ts'
 import {type Lang, translator} from '../messages/index.ts'
 import type {Message} from '../refusal.ts'
 import type {Parts} from '../slice.ts'
@@ -105,13 +106,13 @@ const node: Ask = async () => {
     : say(false, 'node.old', {version, least: leastNode, command: 'npm ci && npm start'})
 }
 
-const checks = {database, migrations, guard, disk, secret, backup, jobs, clock, node}
+const checks = {database, migrations, guard, disk, secret, backup, jobs, mail: mailCheck, clock, node}
 export type CheckName = keyof typeof checks
 
 /** All checks with their answers in words. A check that cannot be made counts as failed. */
 export async function doctor(parts: Parts, lang: Lang = 'th'): Promise<Check[]> {
   const t = translator(lang)
-  const asked = Object.entries(checks) as [CheckName, Ask][]
+  const asked = (Object.entries(checks) as [CheckName, Ask][]).filter(([name]) => name !== 'mail' || hasMail(parts))
   return Promise.all(
     asked.map(async ([name, ask]) => {
       const {ok, message} = await ask(parts).catch((error: unknown) => {

@@ -79,6 +79,7 @@ export function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, u
       ok,
       message,
       label: t(`health.check.${name}`),
+      href: name === 'mail' ? '/health/mail' : null,
       state: ok ? {label: t('health.good'), tone: 'good'} : {label: t('health.bad'), tone: 'attention'},
     })),
     facts: [

@@ -6,6 +6,7 @@ import {readForm} from '../http/read-form.ts'
 import {keepLang} from '../http/request.ts'
 import {newId} from '../ids.ts'
 import {langs} from '../messages/index.ts'
+import {panelsOf} from '../panels.ts'
 import {notFound} from '../refusal.ts'
 import type {Parts, Routes} from '../slice.ts'
 import {inWork} from '../work.ts'
@@ -78,6 +79,7 @@ async function ownPage(ctx: Ctx, parts: Parts) {
       {label: t('identity.account.person'), value: person?.name ?? null, href: null, note: person?.unit ?? null},
     ],
     grants: await grantRows(parts, ability, grants, ctx.state.lang),
+    panels: await panelsOf(parts, ctx.state.caller, {subject: 'Account', id: account.id}, ctx.state.lang),
     language,
     submit: t('form.save'),
     cancel: null,

@@ -11,6 +11,7 @@ export const nightly = [
   'identity.forget',
   'files.forget',
   'jobs.forget',
+  'mail.forget',
   'traffic.forget',
   'personnel.forget-imports',
   'personnel.take-effect',

@@ -1,6 +1,8 @@
 // The addresses that people have confirmed, and those they have asked for.
 import {inBatches} from '../db/batches.ts'
-import type {Reader} from '../db/database.ts'
+import type {Database, Reader, Writer} from '../db/database.ts'
+import {lockRow} from '../db/dialect.ts'
+import {newId} from '../ids.ts'
 
 const confirmed = (db: Reader) =>
   db
@@ -24,4 +26,48 @@ export async function accountOfConfirmedAddress(db: Reader, address: string): Pr
   const folded = address.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase())
   const [one, other] = await confirmed(db).where('address', '=', folded).limit(2).execute()
   return one && !other ? one.accountId : null
+}
+
+export async function putAddress(db: Writer, accountId: string, address: string | null, confirmedAt: string) {
+  await db.deleteFrom('mailAddress').where('accountId', '=', accountId).execute()
+  if (address) await db.insertInto('mailAddress').values({accountId, address, confirmedAt}).execute()
+}
+
+export const lockAccount = (db: Writer, id: string) =>
+  lockRow(db, db.selectFrom('account').select('id').where('id', '=', id)).execute()
+
+/** The address in the personnel file of the account's official. */
+export async function addressOnFile(db: Reader, accountId: string): Promise<string | null> {
+  const file = db.selectFrom('account').innerJoin('official', 'official.id', 'account.officialId')
+  return (await file.select('official.email').where('account.id', '=', accountId).executeTakeFirst())?.email ?? null
+}
+
+/** Oldest first. */
+export const wishesSince = (db: Reader, accountId: string, since: string) =>
+  db
+    .selectFrom('mailConfirmation')
+    .selectAll()
+    .where('accountId', '=', accountId)
+    .where('askedAt', '>', since)
+    .orderBy('id')
+    .execute()
+
+export const addWish = (db: Writer, wish: Omit<Database['mailConfirmation'], 'id'>) =>
+  db
+    .insertInto('mailConfirmation')
+    .values({...wish, id: newId()})
+    .execute()
+
+export const endWishes = (db: Writer, accountId: string) =>
+  db.updateTable('mailConfirmation').set({tokenHash: null}).where('accountId', '=', accountId).execute()
+
+/** Open accounts without an address, by account name. */
+export async function withoutAddress(db: Reader, afterName: string, most: number) {
+  const all = db
+    .selectFrom('account')
+    .where('closedAt', 'is', null)
+    .where('id', 'not in', db.selectFrom('mailAddress').select('accountId'))
+  const {count} = await all.select(({fn}) => fn.countAll<number | string>().as('count')).executeTakeFirstOrThrow()
+  const some = all.select(['id', 'name', 'accountName']).where('accountName', '>', afterName).orderBy('accountName')
+  return {count: Number(count), rows: await some.limit(most).execute()}
 }

@@ -29,7 +29,6 @@ export async function queueMail(
   if (!hasMail(parts)) return null
   const {keys} = parts
   const id = newId()
-  const latest = after(now, triedForMs)
   const row = {
     id,
     accountId: to.accountId ?? null,
@@ -42,7 +41,8 @@ export async function queueMail(
     attempts: 0,
     queuedAt: now,
     dueAt: now,
-    until: until && until < latest ? until : latest,
+    giveUpAt: after(now, triedForMs),
+    usefulUntil: until ?? null,
   }
   try {
     await db.insertInto('mail').values(row).execute()
@@ -58,7 +58,7 @@ export async function queueMail(
 export async function mailAbout(db: Reader, keys: Keys, about: {subject: string; id: string}) {
   const rows = await db
     .selectFrom('mail')
-    .select(['id', 'accountId', 'address', 'sentTo', 'state', 'why', 'queuedAt', 'endedAt'])
+    .select(['id', 'accountId', 'address', 'sentTo', 'state', 'why', 'answer', 'queuedAt', 'endedAt'])
     .where('aboutId', '=', about.id)
     .where('aboutSubject', '=', about.subject)
     .orderBy('id')
@@ -73,3 +73,14 @@ export async function forgetMailAbout(db: Writer, subject: string, ids: readonly
   await db.deleteFrom('mailPiece').where('mailId', 'in', rows).execute()
   await db.deleteFrom('mail').where('aboutId', 'in', ids).where('aboutSubject', '=', subject).execute()
 }
+
+/** The newest that went to an account. */
+export const sentTo = (db: Reader, accountId: string) =>
+  db
+    .selectFrom('mail')
+    .select(['id', 'sentTo', 'queuedAt'])
+    .where('accountId', '=', accountId)
+    .where('state', '=', 'sent')
+    .orderBy('id', 'desc')
+    .limit(50)
+    .execute()

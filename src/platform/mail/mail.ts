@@ -18,7 +18,7 @@ export type Mail = Content & {
   about?: {subject: string; id: string}
   /** Even that it exists is secret: the administrator's pages neither show nor count it. */
   secret?: boolean
-  /** The instant after which it is of no use, where that is within the usual five days. */
+  /** The instant after which it is of no use, and never goes. */
   until?: string
 }
 
@@ -54,3 +54,9 @@ export const triedForMs = 5 * dayMs
 
 /** One minute, two, four, up to an hour. */
 export const pauseAfter = (attempts: number): number => Math.min(2 ** (attempts - 1), 60) * minute
+
+/** A row of a backup, under the names of the database. What waited when it was made has probably gone since. */
+export const asRestored = <Row extends Record<string, unknown>>(row: Row, madeAt: string): Row =>
+  row.state === 'waiting' || row.state === 'failed'
+    ? {...row, state: 'dropped', why: 'restored', held_by: null, ended_at: madeAt}
+    : row

@@ -10,7 +10,7 @@ type Db = Kysely<Database>
 export const dueMail = (db: Reader, now: string) =>
   db
     .selectFrom('mail')
-    .select(['id', 'accountId', 'address', 'once', 'attempts', 'why', 'queuedAt', 'dueAt', 'until'])
+    .select(['id', 'accountId', 'address', 'once', 'attempts', 'why', 'queuedAt', 'dueAt', 'giveUpAt', 'usefulUntil'])
     .where('state', '=', 'waiting')
     .where('dueAt', '<=', now)
     .orderBy('dueAt')
@@ -47,29 +47,27 @@ export async function putOff(db: Db, now: string, trouble: {why: Why; answer: st
   for (const {attempts} of await due.select('attempts').distinct().execute()) {
     const later = {...trouble, attempts: attempts + 1, heldBy: null, dueAt: after(now, pauseAfter(attempts + 1))}
     const these = waiting(db).set(later).where('dueAt', '<=', now).where('attempts', '=', attempts)
-    await tryAgain(() => these.where('until', '>=', now).execute())
+    await tryAgain(() => these.where('giveUpAt', '>=', now).execute())
   }
 }
 
+/** A mail that got no answer may have arrived, and keeps its pause. */
+const quick = serverWhys.filter((why) => why !== 'silent')
+
 /** The server is back: what waited for it waits no longer. */
 export const wake = (db: Db, now: string) =>
-  tryAgain(() => waiting(db).set({dueAt: now}).where('why', 'in', serverWhys).where('heldBy', 'is', null).execute())
+  tryAgain(() => waiting(db).set({dueAt: now}).where('why', 'in', quick).where('heldBy', 'is', null).execute())
 
 export const forgetContents = (db: Db, ids: string[]) =>
   tryAgain(() => db.deleteFrom('mailPiece').where('mailId', 'in', ids).execute())
 
-/** What waited when a backup was made has probably gone since. */
-export const dropUnsent = (db: Db, now: string) =>
-  db
-    .updateTable('mail')
-    .set({state: 'dropped', why: 'restored', heldBy: null, endedAt: now})
-    .where('state', 'in', ['waiting', 'failed'])
-    .execute()
-
 /** What failed can be tried again for two weeks. */
 export async function forgetOldMail(db: Db, now: string): Promise<{forgotten: number}> {
   const ago = (days: number) => after(now, -days * dayMs)
-  const old = db.updateTable('mail').where('state', 'in', ['waiting', 'failed']).where('until', '<', ago(14))
+  const old = db
+    .updateTable('mail')
+    .where('state', 'in', ['waiting', 'failed'])
+    .where((where) => where.or([where('endedAt', '<', ago(14)), where('giveUpAt', '<', ago(14))]))
   await old
     .set((set) => ({state: 'dropped', why: set.fn.coalesce('why', set.val('stale' as const)), endedAt: now}))
     .execute()

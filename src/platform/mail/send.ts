@@ -70,7 +70,8 @@ async function attempt(parts: Parts, line: Line, mail: Due, cut: AbortSignal): P
   }
   const account = mail.accountId ? await addressee(db, mail.accountId) : null
   if (account === undefined || account?.closedAt) return end('dropped', 'closed')
-  if (mail.until < clock.now()) return end('failed', mail.why ?? 'stale')
+  if (mail.usefulUntil && mail.usefulUntil < clock.now()) return end('dropped', mail.why ?? 'stale')
+  if (mail.giveUpAt < clock.now()) return end('failed', mail.why ?? 'stale')
   const content = await contentOf(db, keys, mail.id)
   if (!content) return end('dropped', 'unreadable')
   const to = mail.address ? openAddress(keys, mail.address) : account?.address

@@ -13,7 +13,7 @@ declare module '../db/database.ts' {
 
 /**
  * `address` and `sentTo` are sealed; without an `address` the account's is looked up. Whoever holds a mail has moved
- * `dueAt` to the end of his lease. After `until` it is given up.
+ * `dueAt` to the end of his lease. After `giveUpAt` it has failed; after `usefulUntil` it is dropped.
  */
 export type MailTable = {
   id: string
@@ -30,7 +30,8 @@ export type MailTable = {
   attempts: number
   queuedAt: string
   dueAt: string
-  until: string
+  giveUpAt: string
+  usefulUntil: string | null
   heldBy: string | null
   endedAt: string | null
 }
