@@ -17,6 +17,7 @@ const measures = [
   'import',
   'ledger',
   'report-flood',
+  'mail',
 ]
 
 for (const measure of measures) {

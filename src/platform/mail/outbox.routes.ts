@@ -107,7 +107,7 @@ async function showOutbox(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     facts: config.mail
       ? [
           fact('server', `${config.mail.host}:${config.mail.port}`),
-          fact('tls', t(`mail.tls.${config.mail.tls}`)),
+          fact('tls', {'at-once': 'TLS', demanded: 'STARTTLS', none: t('mail.fact.plain')}[config.mail.tls]),
           fact('from', config.mail.from.address),
         ]
       : [],
@@ -117,8 +117,18 @@ async function showOutbox(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   show(ctx, parts, 'mail/outbox', model, given.status)
 }
 
-const reason = ({why, answer}: {why: string | null; answer: string | null}, t: Translate) =>
-  t(`mail.why.${why}`) + (answer ? ` (${answer})` : '')
+/** Where to look. */
+const settings: Record<string, string> = {
+  down: 'SMTP_URL',
+  tls: 'SMTP_URL, SMTP_CA',
+  signIn: 'SMTP_URL',
+  sender: 'MAIL_FROM',
+}
+
+function reason({why, answer}: {why: string | null; answer: string | null}, t: Translate): string {
+  const more = [answer, settings[why ?? '']].filter(Boolean).join(', ')
+  return t(`mail.why.${why}`) + (more && ` (${more})`)
+}
 
 function unreachedRows({keys}: Parts, rows: Awaited<ReturnType<typeof unreached>>, t: Translate) {
   const shown = rows.map((row) => ({

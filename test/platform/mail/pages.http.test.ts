@@ -138,7 +138,10 @@ test('a test mail tells the administrator what the server said', async (t) => {
   smtp.mode = 'down'
   await admin.post('/health/mail/test', {email: 'it@example.go.th'})
   await smtp.deliver()
-  t.like((await admin.getJson('/health/mail')).json().test, {tone: 'attention', text: 'ติดต่อเซิร์ฟเวอร์อีเมลไม่ได้'})
+  t.like((await admin.getJson('/health/mail')).json().test, {
+    tone: 'attention',
+    text: 'ติดต่อเซิร์ฟเวอร์อีเมลไม่ได้ (SMTP_URL)',
+  })
   smtp.mode = 'up'
   await admin.post('/health/mail/test', {email: 'it@example.go.th'})
   minutesLater(parts, 2)

@@ -1,0 +1,45 @@
+import test from 'ava'
+import {seedProvince} from '../../src/demo/province.ts'
+import {accountIdOf} from '../../src/platform/identity/index.ts'
+import {withMail} from '../support/smtp.ts'
+import {axe, tooWide} from './checks.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: seedProvince})
+const viewport = {width: 375, height: 700}
+
+test.serial('an official confirms the address of his personnel file by the link, after signing in', async (t) => {
+  const {parts, url} = house()
+  const smtp = await withMail(t, parts, url)
+  const his = parts.db.selectFrom('account').select('officialId')
+  const id = his.where('id', '=', await accountIdOf(parts.db, 'official'))
+  await parts.db.updateTable('official').set({email: 'Somchai@example.go.th'}).where('id', 'in', id).execute()
+  const page = await house().as('official', {viewport})
+  await page.goto('/')
+  await page.getByRole('link', {name: 'ตั้งอีเมลเพื่อรับการแจ้งเตือน'}).click()
+  await page.getByRole('button', {name: 'ส่งลิงก์ยืนยัน'}).click()
+  await page.getByText('รอท่านยืนยัน somchai@example.go.th').waitFor()
+  t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])
+
+  const link = (await smtp.deliver())[0]?.links[0] ?? ''
+  const stranger = await house().visitor()
+  await stranger.goto(link)
+  t.is(url + new URL(stranger.url()).searchParams.get('next'), link)
+  await page.goto(link)
+  await page.getByRole('button', {name: 'ยืนยันอีเมล'}).click()
+  await page.getByText('ระบบส่งอีเมลถึงท่านที่ somchai@example.go.th').waitFor()
+})
+
+test.serial('the administrator sends a test mail and sees it arrive', async (t) => {
+  const {parts, url} = house()
+  const smtp = await withMail(t, parts, url)
+  const page = await house().as('admin', {viewport})
+  await page.goto('/')
+  await page.getByRole('link', {name: 'การส่งอีเมล'}).click()
+  await page.locator('#f-email').fill('it@example.go.th')
+  await page.getByRole('button', {name: 'ส่งอีเมลทดสอบ'}).click()
+  await page.getByText('กำลังส่งถึง it@example.go.th').waitFor()
+  await smtp.deliver()
+  await page.getByText('เซิร์ฟเวอร์รับอีเมลถึง it@example.go.th แล้ว').waitFor()
+  t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])
+})
