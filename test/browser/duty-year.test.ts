@@ -2,6 +2,7 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {itemsOf} from '../../src/duties/duty.store.ts'
 import {waiveItem} from '../../src/duties/item/item.actions.ts'
+import {clockOn} from '../../src/platform/clock.ts'
 import {inWork} from '../../src/platform/work.ts'
 import {consoleCaller} from '../support/console.ts'
 import {axe, tooWide} from './checks.ts'
@@ -11,6 +12,7 @@ const house = houseFor()
 
 test.serial('the HR officer closes a year of ethics and ITA with six produced pages', async (t) => {
   const {as, visitor, parts} = house()
+  parts.clock = clockOn('2027-09-28')
   const page = await as('hr-officer', {viewport: {width: 375, height: 700}})
   const follow = (name: string | RegExp, on: Page = page) =>
     on.locator('main').getByRole('link', {name}).first().click()
@@ -34,7 +36,7 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
     await page.goto(address)
     await page.locator('#next').getByRole('link', {name: 'ปิดปี'}).click()
     await send('ปิดปี')
-    t.true(await page.getByText('ปิดปีเมื่อ 15 ม.ค. 2570').isVisible())
+    t.true(await page.getByText('ปิดปีเมื่อ 28 ก.ย. 2570').isVisible())
   }
 
   const ethics = await open(/^จริยธรรม/)
@@ -52,7 +54,10 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
   await page.getByRole('checkbox', {name: 'แล้วเสร็จ'}).check()
   await send('บันทึก')
   t.deepEqual(await axe(page), [])
-  const kept = await page.locator('#evidence').getByRole('link', {name: /^รายงานผล/}).getAttribute('href')
+  const kept = await page
+    .locator('#evidence')
+    .getByRole('link', {name: /^รายงานผล/})
+    .getAttribute('href')
   await page.goto(ethics)
   await follow('บันทึกการส่งรายงานประจำปี')
   await page.getByLabel('เลขที่หนังสือนำส่ง').fill('มห 0017.5/88')
