@@ -3,6 +3,7 @@ import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import {setTimeout as pause} from 'node:timers/promises'
 import {queueMail, sendDue} from '../src/platform/mail/index.ts'
+import {apartMs} from '../src/platform/mail/keep-sending.ts'
 import type {MailConfig} from '../src/platform/mail/mail-config.ts'
 import type {Parts} from '../src/platform/slice.ts'
 import {inWork} from '../src/platform/work.ts'
@@ -38,7 +39,7 @@ async function measure(): Promise<void> {
     for (let at = 0; at < count; at++) await queueMail(work, parts, {to: {address: `n${at}@example.go.th`}, ...words})
   })
   const start = performance.now()
-  const sending = sendDue(parts)
+  const sending = sendDue(parts, {apartMs})
   const busy = await pagesDuring(sending)
   const seconds = (performance.now() - start) / 1000
   const quiet = (before + (await pagesDuring(pause(3000)))) / 2

@@ -7,6 +7,9 @@ import {dueMail} from './outbox.store.ts'
 
 export const sendDue = later(async () => (await import('./send.ts')).sendDue)
 
+/** Pages come first: 5,000 mails take four minutes. */
+export const apartMs = 48
+
 /** Returns what stops it. */
 export function keepSending(parts: Parts, pollMs = 1000): () => Promise<void> {
   const stop = new AbortController()
@@ -15,7 +18,8 @@ export function keepSending(parts: Parts, pollMs = 1000): () => Promise<void> {
   const loop = async () => {
     while (await wait(pollMs)) {
       try {
-        if ((await dueMail(parts.db, parts.clock.now())).length > 0) await sendDue(parts, {closing})
+        if ((await dueMail(parts.db, parts.clock.now())).length > 0)
+          await sendDue(parts, {closing, apartMs: parts.config.mail ? apartMs : 0})
       } catch (error) {
         // on the first run a backup may just be taking the place of all tables
         if (!isNoTable(error)) parts.log.error({err: error}, 'mail')

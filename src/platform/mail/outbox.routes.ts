@@ -111,7 +111,7 @@ async function showOutbox(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
           fact('from', config.mail.from.address),
         ]
       : [],
-    test: test ? testNotice(test, config.demo, t) : null,
+    test: test ? testNotice(test, !config.mail, t) : null,
     form: formModel({fields: [addressField], submission: newId()}, given.values ?? {email}, given.problems, t),
   }
   show(ctx, parts, 'mail/outbox', model, given.status)

@@ -1,4 +1,5 @@
 // Sends what is due. It is no job: a server that hangs must hold up nothing else.
+import {setTimeout as pause} from 'node:timers/promises'
 import {allDone} from '../db/batches.ts'
 import {newId} from '../ids.ts'
 import type {Parts} from '../slice.ts'
@@ -9,7 +10,8 @@ import {isMailAddress} from './mail-address.ts'
 import {addressee, type Due, dueMail, forgetContents, holdMail, putOff, releaseMail, wake} from './outbox.store.ts'
 import {connections, type Line, openLine, type Trouble} from './smtp.ts'
 
-export type Sending = {closing?: AbortSignal; patienceMs?: number}
+/** `apartMs`: the least time from one mail to the next. */
+export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}
 
 /** An attempt is broken off well before another program may take the mail over. */
 const [attemptMs, leaseMs] = [3 * minute, 5 * minute]
@@ -20,7 +22,8 @@ const graceMs = 5000
 const nowhere: Line = {send: async () => null, close() {}}
 
 /** Returns how many the server took. */
-export async function sendDue(parts: Parts, {closing, patienceMs = minute}: Sending = {}): Promise<number> {
+export async function sendDue(parts: Parts, sending: Sending = {}): Promise<number> {
+  const {closing, patienceMs = minute} = sending
   if (!hasMail(parts)) return 0
   const {db, clock, config} = parts
   const line = config.mail ? openLine(config.mail, patienceMs) : nowhere
@@ -30,7 +33,7 @@ export async function sendDue(parts: Parts, {closing, patienceMs = minute}: Send
   let taken = 0
   try {
     for (let due = await dueMail(db, clock.now()); due.length > 0; due = await dueMail(db, clock.now())) {
-      const {sent, trouble} = await round(due, (mail) => attempt(parts, line, mail, cut.signal), closing)
+      const {sent, trouble} = await round(due, (mail) => attempt(parts, line, mail, cut.signal), sending)
       if (sent.length > 0 && config.mail) await forgetContents(db, sent)
       if (sent.length > 0 && taken === 0 && !trouble) await wake(db, clock.now())
       taken += sent.length
@@ -47,10 +50,18 @@ export async function sendDue(parts: Parts, {closing, patienceMs = minute}: Send
 }
 
 /** Several at a time, until the server itself is in trouble. */
-async function round(due: Due[], one: (mail: Due) => Promise<Trouble | 'sent' | null>, closing?: AbortSignal) {
+async function round(
+  due: Due[],
+  one: (mail: Due) => Promise<Trouble | 'sent' | null>,
+  {closing, apartMs = 0}: Sending,
+) {
+  let turn = 0
   const made = {sent: [] as string[], trouble: null as Trouble | null}
   const work = async () => {
     for (let mail = due.shift(); mail && !made.trouble && !closing?.aborted; mail = due.shift()) {
+      const now = performance.now()
+      turn = Math.max(turn + apartMs, now)
+      if (turn > now) await pause(turn - now)
       const outcome = await one(mail)
       if (outcome === 'sent') made.sent.push(mail.id)
       else if (outcome && isOfServer(outcome.why)) made.trouble = outcome
