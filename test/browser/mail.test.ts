@@ -24,7 +24,7 @@ test.serial('an official confirms the address of his personnel file by the link,
   const link = (await smtp.deliver())[0]?.links[0] ?? ''
   const stranger = await house().visitor()
   await stranger.goto(link)
-  t.is(url + new URL(stranger.url()).searchParams.get('next'), link)
+  t.is(url + new URL(stranger.url()).searchParams.get('to'), link)
   await page.goto(link)
   await page.getByRole('button', {name: 'ยืนยันอีเมล'}).click()
   await page.getByText('ระบบส่งอีเมลถึงท่านที่ somchai@example.go.th').waitFor()

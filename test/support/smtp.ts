@@ -50,7 +50,8 @@ export async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options:
       done(code ? answer(code, `<${address}> is not taken`) : null)
     },
     async onData(stream, {envelope, secure}, done) {
-      const mail = await simpleParser(stream, {skipTextToHtml: true})
+      const mail = await simpleParser(stream, {skipTextToHtml: true}).catch(() => null)
+      if (!mail) return done(answer(451, 'Broken off'))
       const links = mail.text?.match(/https?:\/\/\S+/g) ?? []
       smtp.received.push({...mail, rcpt: envelope.rcptTo.map(({address}) => address).join(), links, secure})
       if (smtp.mode !== 'hang-after-data') done()
