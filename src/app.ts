@@ -1,5 +1,6 @@
 import Koa from 'koa'
 import {assets} from './platform/http/assets.ts'
+import {bearer} from './platform/http/bearer.ts'
 import {body} from './platform/http/body.ts'
 import type {State} from './platform/http/context.ts'
 import {doors} from './platform/http/doors.ts'
@@ -23,6 +24,7 @@ export function createApp(parts: Parts): Koa<State> {
   app.use(assets())
   app.use(failures(parts))
   if (parts.config.demo) app.use(onlyHere())
+  app.use(bearer(parts))
   app.use(sameOrigin(parts.config))
   app.use(doors(parts))
   app.use(whoAsks(parts))

@@ -9,6 +9,7 @@ import {home} from './home.ts'
 import {integrity} from './integrity/index.ts'
 import {performance} from './performance/index.ts'
 import {personnel} from './personnel/index.ts'
+import {api} from './platform/api/index.ts'
 import {backup} from './platform/backup/index.ts'
 import {calendar} from './platform/calendar/index.ts'
 import {decision} from './platform/decision/index.ts'
@@ -47,6 +48,7 @@ export const slices: Slice[] = [
   trail,
   health,
   backup,
+  api,
   calendar,
   personnel,
   compliance,

@@ -53,6 +53,7 @@ export {kinOfUnit} from './team/auditor-kin.store.ts'
 
 export const audit: Slice = {
   name: 'audit',
+  programs: {area: 'audit', closed: /^\/audit\/.*\/(programme\/effect|team\/peers)/, lists: async () => (await import('./finding/board/board.described.ts')).lists},
   abilities(define) {
     abilities(define)
     engagementAbilities(define)

@@ -9,6 +9,7 @@ import {keys} from './keys.ts'
 import {migrate} from './migrate.ts'
 import {rules} from './rules.ts'
 import {seed} from './seed.ts'
+import {token} from './token.ts'
 import {trail} from './trail.ts'
 
 /** All commands by their first word. */
@@ -20,6 +21,7 @@ export const commands: Record<string, Command> = {
   trail,
   seed,
   account,
+  token,
   migrate,
   backup,
   restore,

@@ -23,6 +23,7 @@ export const numberSources = later(async () => (await import('./number-in-force.
 
 export const compliance: Slice = {
   name: 'compliance',
+  programs: {area: 'compliance', lists: async () => (await import('./described.ts')).lists},
   pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
   abilities,
   // an official without a role finds his own results in his file

@@ -26,6 +26,7 @@ const breachPanel = later(async () => (await import('./ethics/elsewhere.ts')).br
 
 export const duties: Slice = {
   name: 'duties',
+  programs: {area: 'duties'},
   nav: [
     {
       label: 'duty.many',

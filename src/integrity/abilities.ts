@@ -33,6 +33,10 @@ export const abilities: DefineAbilities = (define) => {
   matterAbilities(define)
   giftAbilities(define)
   interestAbilities(define)
+  if (!actor.token) return
+  // no program learns of a docket, also not on the pages of other departments
+  for (const subject of [docketSubject, 'DocketDuty']) define.forbid('manage', subject)
+  define.forbid('manage', 'DecisionStep', {matter: disciplineMatter})
 }
 
 /** The provinces in which he has an office's power over discipline. A delegation of all matters does not give it. */

@@ -25,6 +25,7 @@ export const reportYearlyResult = later(async () => (await import('./indicator/y
 
 export const performance: Slice = {
   name: 'performance',
+  programs: {area: 'performance'},
   abilities(define) {
     abilities(define)
     appraisalAbilities(define)

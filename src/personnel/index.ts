@@ -94,6 +94,7 @@ const importJob = (verb: keyof typeof importJobs) =>
 
 export const personnel: Slice = {
   name: 'personnel',
+  programs: {area: 'personnel', closed: /^\/personnel\/(imports|liaison|officials\/export|.*\/(revelation|annexes))/, lists: async () => (await import('./described.ts')).lists},
   abilities(define) {
     abilities(define)
     importAbilities(define)

@@ -5,6 +5,7 @@ import type {Expression} from 'kysely'
 import type {Logger} from 'pino'
 import type {Ability, DefineAbilities} from './access/ability.ts'
 import type {Actor, Grant} from './access/actor.ts'
+import type {Programs} from './api/programs.ts'
 import type {CalendarEntry, Days} from './calendar/entry.ts'
 import type {Config} from './config.ts'
 import type {Reader} from './db/database.ts'
@@ -192,6 +193,7 @@ export type Slice = {
   /** Routes that can be used without signing in. */
   publicRoutes?: DefinePages
   door?: Door
+  programs?: Programs
   /**
    * Pages for people who are signed in, by the first words of their addresses. Their code is loaded when one of them is
    * first opened, so that it delays no start and takes no memory until then.

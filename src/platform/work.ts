@@ -11,7 +11,7 @@ import {
   UpdateQueryNode,
 } from 'kysely'
 import {type Ability, can} from './access/ability.ts'
-import type {Actor} from './access/actor.ts'
+import {type Actor, nameInTrail} from './access/actor.ts'
 import type {Clock} from './clock.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isBusy, isDuplicate} from './db/dialect.ts'
@@ -84,7 +84,7 @@ async function attemptWork<T>(
   const now = parts.clock.now()
   const origin = {
     accountId: actor.accountId,
-    actor: actor.name,
+    actor: nameInTrail(actor),
     at: now,
     address: caller.address,
     requestId: caller.requestId,

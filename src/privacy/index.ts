@@ -12,6 +12,7 @@ import {ownWays} from './request/request.ts'
 
 export const privacy: Slice = {
   name: 'privacy',
+  programs: {area: 'duties', closed: /^\/duties\/privacy/},
   nav: [
     {
       label: 'privacy.title',

@@ -54,7 +54,7 @@ async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
   const meetings = ofMeeting ? await meetingsOf(db, [id]) : []
   const subjectId = ofMeeting ? meetings.find(({round}) => String(round) === queryOf(ctx).round)?.id : id
   if (!subjectId) throw notFound()
-  const mayName = dispute.mayName === 1 && petitionerKind !== 'secret'
+  const mayName = dispute.mayName === 1 && petitionerKind !== 'secret' && !ctx.state.caller.actor.token
   const name = mayName ? identityOf(keys, await petitionerOf(db, id))?.name : null
   const fill = {buyer: name ?? blank}
   if (form) await showIssued(ctx, parts, form, subjectId, {fill})

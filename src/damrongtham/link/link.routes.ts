@@ -38,6 +38,7 @@ export function linkRoutes(router: Routes, parts: Parts): void {
 /** The agency learns who the informant is for as long as it has the matter, and each look is recorded. */
 async function tellsAgency(ctx: Ctx, parts: Parts, link: LinkTable, origin: MatterTable): Promise<boolean> {
   const {caller} = ctx.state
+  if (caller.actor.token) return false
   const tells = can(caller.ability, 'answer', linkSubject, link) && isWithAgency(link) && namesInformant(link, origin)
   if (tells) await recordSeen(parts, caller, async (work) => links.tell(work, link, 'viewed'))
   return tells
@@ -100,6 +101,7 @@ async function showLetter(ctx: Ctx, parts: Parts): Promise<void> {
   const {ability, actor} = ctx.state.caller
   const [origin, entries] = await Promise.all([originOf(parts.db, link), entriesOf(parts.db, [link.id])])
   const isRevealed =
+    !actor.token &&
     can(ability, 'keep', linkSubject, link) &&
     namesInformant(link, origin) &&
     entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === parts.clock.today())

@@ -79,6 +79,7 @@ export function mattersPage({asked: {before, ...asked}, rows, person, lists, thi
     chips: used.map(({name, label}) => ({label, href: listAddress({...asked, [name]: undefined})})),
     clear: listAddress({q}),
     items,
+    next,
     pager: {more: Boolean(next || before), first: before ? listAddress(asked) : null, next},
     empty: {
       why: t(isNarrowed ? 'desk.list.nothingFound' : 'desk.list.none'),

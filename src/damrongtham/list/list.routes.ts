@@ -2,7 +2,7 @@ import {canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
-import {notFound} from '../../platform/refusal.ts'
+import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
@@ -29,6 +29,7 @@ async function showList(ctx: Ctx, parts: Parts, person: string | null): Promise<
   const [{caller}, t, today] = [ctx.state, wordsFor(ctx), parts.clock.today()]
   const keeps = canSome(caller.ability, 'keep', matterSubject)
   if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : keeps)) throw notFound()
+  if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
   const asked = person === null ? readAsked(queryOf(ctx)) : {}
   const [rows, lists] = await Promise.all([
     person === null

@@ -57,7 +57,7 @@ function contactOf(keys: Keys, {id, contactSealed}: RequestTable): string | null
   }
 }
 
-export function requestPage(it: Case, {keys, keeps, lang, t}: {keys: Keys; keeps: boolean; lang: Lang; t: Translate}) {
+export function requestPage(it: Case, {keys, keeps, lang, t}: {keys: Keys | null; keeps: boolean; lang: Lang; t: Translate}) {
   const {request, manual, delays, today} = it
   const [address, number, lacking] = [requestAddress(request.id), matterNumber(request), listIn(request.lacking)]
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
@@ -68,7 +68,7 @@ export function requestPage(it: Case, {keys, keeps, lang, t}: {keys: Keys; keeps
   const ways = keeps ? waysOf(requestSteps, it, 'permission', address, t) : []
   const facts = {
     applicant: request.applicant,
-    contact: keeps ? contactOf(keys, request) : null,
+    contact: keeps && keys ? contactOf(keys, request) : null,
     receivedOn: day(request.receivedOn),
     completeOn: day(request.completeOn),
     dueOn: day(request.dueOn),

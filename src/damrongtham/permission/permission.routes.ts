@@ -153,7 +153,7 @@ async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
     timelineFor(parts, caller, requestSubject, request.id, lang, 20),
   ])
   const keeps = can(caller.ability, 'keep', requestSubject, request)
-  const page = requestPage(it, {keys: parts.keys, keeps, lang, t: wordsFor(ctx)})
+  const page = requestPage(it, {keys: caller.actor.token ? null : parts.keys, keeps, lang, t: wordsFor(ctx)})
   show(ctx, parts, 'damrongtham/permission/show', {...page, panels, history: history.events})
 }
 

@@ -9,19 +9,22 @@ const offered = (db: Reader) =>
     .innerJoin('docketStep', 'docketStep.id', 'agendaOffer.subjectId')
     .where('agendaOffer.subject', '=', stepSubject)
 
-/** The offers and items of dockets that are closed to him. */
-export const barredMatters = (db: Reader, {accountId, officialId}: Actor) =>
-  offered(db)
-    .innerJoin('docketBar', 'docketBar.docketId', 'docketStep.docketId')
+/** The offers and items of dockets that are closed to him; to a token, all are. */
+export function barredMatters(db: Reader, {accountId, officialId, token}: Actor) {
+  const all = offered(db)
     .leftJoin('agendaItem', (on) =>
       on.on('agendaItem.sourceSubject', '=', stepSubject).onRef('agendaItem.sourceId', '=', 'docketStep.id'),
     )
     .select(['agendaOffer.id as offerId', 'agendaItem.id as itemId'])
+  if (token) return all.execute()
+  return all
+    .innerJoin('docketBar', 'docketBar.docketId', 'docketStep.docketId')
     .where('docketBar.liftedReason', 'is', null)
     .where((where) =>
       where.or([where('docketBar.accountId', '=', accountId), where('docketBar.officialId', '=', officialId)]),
     )
     .execute()
+}
 
 /** The dockets with a matter in a committee that these events are about; all, if seats, roles or families changed. */
 export async function docketsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {

@@ -45,7 +45,13 @@ export type Actor = {
   grants: Grant[]
   /** What the actor may decide in another's place on that day. */
   mandates: Mandate[]
+  /** The token with which a program acts for the account. */
+  token?: {id: string; name: string}
 }
+
+/** A token is told by its name and the end of its id, as on the page of tokens. */
+export const nameInTrail = ({name, token}: Actor): string =>
+  token ? `${name.slice(0, 180)} (API: ${token.name} #${token.id.slice(-6)})` : name
 
 export const nobody: Actor = {kind: 'nobody', accountId: null, name: '-', officialId: null, grants: [], mandates: []}
 

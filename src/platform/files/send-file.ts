@@ -1,5 +1,6 @@
 import {Readable} from 'node:stream'
 import type {Ctx} from '../http/context.ts'
+import {forbidden} from '../refusal.ts'
 import {recordSeen} from '../seen.ts'
 import type {Parts} from '../slice.ts'
 import {fileContent, fileName} from './file.actions.ts'
@@ -8,6 +9,7 @@ import type {FileTable} from './tables.ts'
 
 /** Answers with a file that the reader was found to be allowed to read. The trail keeps who read a confidential one. */
 export async function sendFile(ctx: Ctx, parts: Parts, file: FileTable, confidential: boolean): Promise<void> {
+  if (file.sealed && ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
   if (confidential || file.sealed) await recordDownload(ctx, parts, file)
   const inline = ctx.query.inline !== undefined && shownInline.has(file.mediaType)
   ctx.status = 200

@@ -34,7 +34,13 @@ export type FormRoute = {
 
 export const fresh: Given = {values: null, problems: [], refused: null, detail: {}, status: 200}
 
+const shownAt = new WeakMap<Routes, Map<string, string>>()
+
+/** The address of the form that is sent to `action`. */
+export const formShownAt = (router: Routes, action: string): string | undefined => shownAt.get(router)?.get(action)
+
 export function formRoute(router: Routes, route: FormRoute): void {
+  shownAt.set(router, (shownAt.get(router) ?? new Map()).set(route.action ?? route.path, route.path))
   router.get(route.path, (ctx) => route.show(ctx as Ctx, fresh))
   router.post(route.action ?? route.path, (ctx) => sendForm(ctx as Ctx, route))
 }

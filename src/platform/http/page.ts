@@ -41,7 +41,8 @@ export async function done(ctx: Ctx, location: string, message?: Message, create
     const {routerPath} = ctx
     ctx.method = 'GET'
     ctx.url = location
-    await ctx.state.dispatch(ctx)
+    if (ctx.state.reaches?.(ctx.path) === false) ctx.body = {location}
+    else await ctx.state.dispatch(ctx)
     Object.assign(ctx, {routerPath})
     ctx.set('Location', location)
     if (ctx.status === 200 && created) ctx.status = 201

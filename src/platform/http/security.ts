@@ -41,12 +41,13 @@ export function securityHeaders(config: Config): Middleware<State> {
 
 /**
  * A change must come from one of our own pages, according to `Sec-Fetch-Site` or else `Origin`. A request with neither
- * is refused.
+ * is refused, unless it came with a token: no browser adds that by itself, and its cookies are not read.
  */
 export const sameOrigin = (config: Config): Middleware<State> =>
   function sameOriginCheck(ctx, next) {
     if (ctx.method === 'GET' || ctx.method === 'HEAD') return next()
     if (ctx.method !== 'POST') throw new Refusal('bad-request', {key: 'refusal.method'})
+    if (ctx.state.caller.actor.token) return next()
     const site = ctx.get('Sec-Fetch-Site')
     const origin = ctx.get('Origin')
     const own = config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`

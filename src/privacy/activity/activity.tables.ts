@@ -30,6 +30,7 @@ export const ownActivities = {
     account_link: never,
     role_grant: himself,
     session: himself,
+    api_token: never,
     mandate: himself,
     event: never,
     traffic: never,

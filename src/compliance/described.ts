@@ -1,0 +1,28 @@
+// The list of results, as programs are told of it.
+import {z} from 'zod'
+import type {DescribedList} from '../platform/api/programs.ts'
+import {day, href, id, maybeText, text} from '../platform/api/shapes.ts'
+import {authorities, outcomes, severities} from '../platform/rules/rule.ts'
+import {addresses} from './addresses.ts'
+
+const [outcome, severity] = [z.enum(outcomes), z.enum(severities)]
+
+export const lists: Record<string, DescribedList> = {
+  [addresses.results]: {
+    summary: 'Results of the checks, the most urgent first',
+    query: {
+      ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(authorities), unit: id},
+      rule: text.describe('As `rule.id` of an item.'),
+      subject: text.describe('As `record.subject` of an item.'),
+    },
+    item: {
+      ...{id, href, outcome, severity},
+      rule: z.looseObject({id: text, title: text, href}),
+      record: z.looseObject({subject: text, id: text, label: text, href: href.nullable()}),
+      unit: z.looseObject({id, name: text}).nullable(),
+      sentence: maybeText.describe('Null, as are `dueOn` and `nextOn`, for a reader who may not see the values judged.'),
+      doubt: maybeText.describe('Said where the citation of the rule is uncertain.'),
+      ...{since: day, dueOn: day.nullable(), nextOn: day.nullable()},
+    },
+  },
+}

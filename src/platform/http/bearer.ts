@@ -1,0 +1,24 @@
+import type {Middleware} from 'koa'
+import {tokenPrefix} from '../api/token.ts'
+import {sessionCookie} from '../identity/who.ts'
+import {later} from '../later.ts'
+import type {Parts} from '../slice.ts'
+import type {Ctx, State} from './context.ts'
+import {cookieOf} from './cookie.ts'
+
+const admit = later(async () => (await import('../api/admit.ts')).admit)
+
+/**
+ * A request with a token is a program's: it is answered in JSON, and no cookie is read or given. A proxy may add a token
+ * of its own to the requests of people who are signed in; that one is passed over.
+ */
+export const bearer = (parts: Parts): Middleware<State> =>
+  function findProgram(ctx, next) {
+    const [, secret] = /^Bearer(?: +|$)(.*)$/i.exec(ctx.get('Authorization')) ?? []
+    if (secret === undefined || (!secret.startsWith(tokenPrefix) && cookieOf(ctx, sessionCookie))) return next()
+    ctx.req.headers.cookie = undefined
+    ctx.req.headers.accept = 'application/json'
+    return admit(ctx as Ctx, parts, secret)
+      .then(next)
+      .finally(() => ctx.remove('Set-Cookie'))
+  }
