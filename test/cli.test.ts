@@ -42,6 +42,17 @@ const once = onceOf(test)
 
 const workbook = 'src/demo/data/officials-mukdahan.xlsx'
 
+once('a token is made for an account, and its owner is said to be told', async (t) => {
+  const {run} = await commandLine(t)
+  await run('account', 'add', 'somsri', '--called', 'นางสมศรี ใจดี')
+  const add = (areas: string) => run('token', 'add', 'somsri', '--name', 'รายงาน', '--areas', areas, '--json')
+  const {json, err} = await add('personnel,audit')
+  t.like(json(), {account: 'somsri', name: 'รายงาน', areas: ['personnel', 'audit'], access: 'read'})
+  t.regex(String(json().token), /^mukda_[\w-]{43}$/)
+  t.regex(err, /somsri จะเห็นในหน้าแรก/)
+  t.like(await add('integrity'), {code: 2, out: ''})
+})
+
 test.serial('an office takes in its units and its workbook, and is checked against the law', async (t) => {
   const {run, folder} = await commandLine(t)
   t.like((await run('seed', '--json')).json(), {added: 51, known: 0})

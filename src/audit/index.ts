@@ -53,7 +53,11 @@ export {kinOfUnit} from './team/auditor-kin.store.ts'
 
 export const audit: Slice = {
   name: 'audit',
-  programs: {area: 'audit', closed: /^\/audit\/.*\/(programme\/effect|team\/peers)/, lists: async () => (await import('./finding/board/board.described.ts')).lists},
+  programs: {
+    area: 'audit',
+    closed: /^\/audit\/.*\/(programme\/effect|team\/peers)/,
+    lists: async () => (await import('./finding/board/board.described.ts')).lists,
+  },
   abilities(define) {
     abilities(define)
     engagementAbilities(define)

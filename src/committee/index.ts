@@ -40,7 +40,11 @@ export const secretMatterDemo = later(async () => (await import('./offer/demo.ts
 
 export const committee: Slice = {
   name: 'committee',
-  programs: {area: 'committee', closed: /^\/meetings\/.*\/(note|vote)\b/, lists: async () => (await import('./described.ts')).lists},
+  programs: {
+    area: 'committee',
+    closed: /^\/meetings\/.*\/(note|vote)\b/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
   abilities,
   scopes: {committee: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
   ties: committeeTies,

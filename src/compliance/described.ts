@@ -20,7 +20,9 @@ export const lists: Record<string, DescribedList> = {
       rule: z.looseObject({id: text, title: text, href}),
       record: z.looseObject({subject: text, id: text, label: text, href: href.nullable()}),
       unit: z.looseObject({id, name: text}).nullable(),
-      sentence: maybeText.describe('Null, as are `dueOn` and `nextOn`, for a reader who may not see the values judged.'),
+      sentence: maybeText.describe(
+        'Null, as are `dueOn` and `nextOn`, for a reader who may not see the values judged.',
+      ),
       doubt: maybeText.describe('Said where the citation of the rule is uncertain.'),
       ...{since: day, dueOn: day.nullable(), nextOn: day.nullable()},
     },

@@ -19,7 +19,11 @@ const tellingTasks = later(async () => (await import('./telling/my-work.ts')).te
 
 export const damrongtham: Slice = {
   name: 'damrongtham',
-  programs: {area: 'damrongtham', closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|alike)\b/, lists: async () => (await import('./described.ts')).lists},
+  programs: {
+    area: 'damrongtham',
+    closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|alike)\b/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
   nav: [
     {
       label: 'desk.title',

@@ -94,7 +94,11 @@ const importJob = (verb: keyof typeof importJobs) =>
 
 export const personnel: Slice = {
   name: 'personnel',
-  programs: {area: 'personnel', closed: /^\/personnel\/(imports|liaison|officials\/export|.*\/(revelation|annexes))/, lists: async () => (await import('./described.ts')).lists},
+  programs: {
+    area: 'personnel',
+    closed: /^\/personnel\/(imports|liaison|officials\/export|.*\/(revelation|annexes))/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
   abilities(define) {
     abilities(define)
     importAbilities(define)

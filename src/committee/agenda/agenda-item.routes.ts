@@ -170,7 +170,8 @@ async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
   const keepers = await keeperRecusalsOf(parts.db, [item.id])
   const officials = (rows: readonly {officialId: string | null}[]) => rows.flatMap(({officialId}) => officialId ?? [])
   const [before] = item.carriedFrom ? await carriedFrom(parts.db, caller.ability, [item.carriedFrom]) : []
-  const note = reader.accountId === null || caller.actor.token ? undefined : await ownNote(parts.db, item.id, reader.accountId)
+  const note =
+    reader.accountId === null || caller.actor.token ? undefined : await ownNote(parts.db, item.id, reader.accountId)
   const read = {
     sitting,
     item,

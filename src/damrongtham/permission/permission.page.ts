@@ -57,7 +57,10 @@ function contactOf(keys: Keys, {id, contactSealed}: RequestTable): string | null
   }
 }
 
-export function requestPage(it: Case, {keys, keeps, lang, t}: {keys: Keys | null; keeps: boolean; lang: Lang; t: Translate}) {
+export function requestPage(
+  it: Case,
+  {keys, keeps, lang, t}: {keys: Keys | null; keeps: boolean; lang: Lang; t: Translate},
+) {
   const {request, manual, delays, today} = it
   const [address, number, lacking] = [requestAddress(request.id), matterNumber(request), listIn(request.lacking)]
   const day = (on: string | null) => on && formatDay(on, lang, 'long')

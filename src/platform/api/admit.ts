@@ -23,7 +23,10 @@ export async function admit(ctx: Ctx, parts: Parts, secret: string): Promise<voi
   const {id, name, accountId, ownerName, lang, officialId, lastUsedAt} = token
   ctx.state.lang = chosenLang(ctx) ?? lang
   if (lastUsedAt === null || !isTouched(lastUsedAt, now))
-    await soon(parts, touchToken(parts.db, id, now).catch(() => {}))
+    await soon(
+      parts,
+      touchToken(parts.db, id, now).catch(() => {}),
+    )
   const why = hindrance(parts, token, ctx.method, ctx.path)
   if (why) throw forbidden(`token.refused.${why}`)
   // never kept: what is closed to tokens changes without a change of anybody's roles

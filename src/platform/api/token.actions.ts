@@ -21,13 +21,18 @@ export async function makeToken(work: Work, parts: Parts, accountId: string, giv
   if (owner.closedAt !== null) throw conflict('identity.account.closedAlready')
   if ((await liveTokensOf(work.db, accountId, work.today)).length >= mostTokens) throw conflict('token.tooMany')
   const secret = tokenPrefix + newToken()
-  const id = await tokens.add(work, 'make', {
-    ...given,
-    accountId,
-    areas: JSON.stringify([...new Set(given.areas)]),
-    tokenHash: hashToken(secret),
-    knownAt: work.actor.accountId === accountId ? work.now : null,
-  }, 'made')
+  const id = await tokens.add(
+    work,
+    'make',
+    {
+      ...given,
+      accountId,
+      areas: JSON.stringify([...new Set(given.areas)]),
+      tokenHash: hashToken(secret),
+      knownAt: work.actor.accountId === accountId ? work.now : null,
+    },
+    'made',
+  )
   const t = translator(owner.lang)
   const text = t('token.mail.text', {link: mailLink(parts, tokensAddress)})
   await queueMail(work, parts, {to: {accountId}, subject: t('token.mail.subject'), text})

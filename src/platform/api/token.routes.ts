@@ -18,7 +18,17 @@ import {curlExample, powerQueryExample} from './examples.ts'
 import {areasOf, descriptionAddress} from './reach.ts'
 import {knowToken, type MadeToken, makeToken, revokeToken} from './token.actions.ts'
 import {listedTokens} from './token.store.ts'
-import {accesses, allTokensAddress, areasIn, longestName, type TokenTable, tokenInput, tokenState, tokensAddress, usualLastDay} from './token.ts'
+import {
+  accesses,
+  allTokensAddress,
+  areasIn,
+  longestName,
+  type TokenTable,
+  tokenInput,
+  tokenState,
+  tokensAddress,
+  usualLastDay,
+} from './token.ts'
 
 export function tokenRoutes(router: Routes, parts: Parts): void {
   router.get(tokensAddress, (ctx) => showTokens(ctx as Ctx, parts, ownerOf(ctx as Ctx).id))
@@ -58,7 +68,9 @@ async function showTokens(ctx: Ctx, parts: Parts, accountId: string | null): Pro
   const rows = await listedTokens(parts.db, ability, accountId, today)
   const owners = await accountNames(parts.db, own ? [] : rows.map((row) => row.accountId))
   const title = t(own ? 'token.many' : 'token.all')
-  const parent = own ? {label: t('layout.account'), href: '/account'} : {label: t('identity.account.many'), href: '/accounts'}
+  const parent = own
+    ? {label: t('layout.account'), href: '/account'}
+    : {label: t('identity.account.many'), href: '/accounts'}
   show(ctx, parts, 'api/tokens', {
     title,
     crumbs: [parent, {label: title, href: null}],
@@ -116,6 +128,12 @@ async function submit(ctx: Ctx, parts: Parts): Promise<null> {
   const t = wordsFor(ctx)
   const title = t('token.made', {name: given.name})
   const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensAddress}
-  show(ctx, parts, 'api/made', {...place, ...given, id: made.id, token: made.secret, examples: examplesFor(ctx, parts)}, 201)
+  show(
+    ctx,
+    parts,
+    'api/made',
+    {...place, ...given, id: made.id, token: made.secret, examples: examplesFor(ctx, parts)},
+    201,
+  )
   return null
 }

@@ -1,0 +1,152 @@
+import {execFile} from 'node:child_process'
+import {readFileSync} from 'node:fs'
+import {promisify} from 'node:util'
+import {Validator} from '@seriousme/openapi-schema-validator'
+import test from 'ava'
+import {z} from 'zod'
+import {identityOf} from '../../../src/damrongtham/matter/petitioner.ts'
+import {readableNationalId} from '../../../src/personnel/official/official-row.ts'
+import {curlExample, powerQueryExample} from '../../../src/platform/api/examples.ts'
+import {addresses, who} from '../../support/addresses.ts'
+import {serve, testParts} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {installed} from '../../support/installed.ts'
+import {person, signedIn} from '../../support/people.ts'
+import {programOf} from '../../support/tokens.ts'
+
+const once = onceOf(test)
+
+/** What is wrong with a value by a schema of the document. */
+const faults = (schema: object, value: unknown) =>
+  z.fromJSONSchema(schema as never).safeParse(value).error?.issues ?? []
+
+once('the description is valid OpenAPI 3.1, with every address and its path parameters', async (t) => {
+  const parts = await testParts(t)
+  await person(parts)
+  const nobody = await serve(t, parts)
+  const document = (await nobody.get('/api/openapi.json')).json()
+  const validator = new Validator()
+  t.deepEqual(await validator.validate(structuredClone(document)), {valid: true})
+  t.is(validator.version, '3.1')
+  const {paths, components} = document
+  t.is(Object.values<object>(paths).flatMap(Object.keys).length, Object.keys(addresses).length)
+  for (const [address, may] of Object.entries(addresses)) {
+    const [method = '', path = ''] = address.split(' ')
+    const {parameters, security, 'x-form': form} = paths[path.replace(/:(\w+)/g, '{$1}')][method.toLowerCase()]
+    const named = parameters.flatMap((each: {in: string; name: string}) => (each.in === 'path' ? `:${each.name}` : []))
+    t.deepEqual(named, [...(path.match(/:\w+/g) ?? [])], address)
+    if (may !== 'public') t.deepEqual(security[0], {session: []}, address)
+    if (form) t.truthy(paths[form].get, address)
+    if (/^\/(integrity|accounts?|decisions)\b/.test(path)) t.is(security.length, 1, address)
+  }
+  t.like(paths['/meetings'].post, {'x-form': '/meetings/new', security: [{}, {token: ['committee', 'write']}]})
+  t.deepEqual(faults(components.schemas.Refusal, (await nobody.getJson('/meetings')).json()), [])
+})
+
+const readers = {
+  '/personnel/officials': 'hr-head',
+  '/personnel/positions': 'hr-head',
+  '/personnel/orders': 'hr-head',
+  '/compliance/results': 'hr-head',
+  '/audit/findings': 'chief-auditor',
+  '/meetings': 'secretary',
+  '/damrongtham/matters': 'centre-head',
+}
+
+const anyId = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
+const values: Record<string, string> = {year: '2500', asOf: '2020-01-01', knownOn: '2020-01-01'}
+
+type Parameter = {name?: string; schema: {enum?: string[]}}
+
+once("the example's lists and forms answer as they are described", async (t) => {
+  const parts = await seeded(t, exampleProvince)
+  const nobody = await serve(t, parts)
+  const {paths, components} = (await nobody.get('/api/openapi.json')).json()
+  const described = Object.keys(paths).filter((path) => paths[path].get?.tags.includes('lists'))
+  t.deepEqual(described.sort(), Object.keys(readers).sort())
+  for (const [path, account] of Object.entries(readers)) {
+    const program = await programOf(await signedIn(parts, nobody, account), {access: 'read'})
+    const {responses, parameters} = paths[path].get
+    const {schema} = responses[200].content['application/json']
+    const read = async (address: string) => {
+      const page = (await program.get(address)).json()
+      t.deepEqual(faults(schema, page), [], address)
+      return page
+    }
+    const first = await read(path)
+    t.deepEqual(Object.keys(first.items[0]).sort(), schema.properties.items.items.required.toSorted(), path)
+    const ids = new Set<string>()
+    for (let page = first; page; page = page.next && (await read(page.next))) for (const {id} of page.items) ids.add(id)
+    t.is(ids.size, first.total ?? ids.size, path)
+    const [{rule, record}] = first.items
+    const known: Record<string, string> = {...values, rule: rule?.id, subject: record?.subject}
+    for (const {name, schema} of (parameters as Parameter[]).filter(
+      ({name}) => !/after|before/.test(name ?? 'after'),
+    )) {
+      const answers = [JSON.stringify(first)]
+      for (const value of schema.enum ?? [known[name ?? ''] ?? anyId])
+        answers.push(JSON.stringify(await read(`${path}?${name}=${encodeURIComponent(value)}`)))
+      t.true(new Set(answers).size > 1, `${path} heeds ${name}`)
+    }
+  }
+  const {Page, Form} = components.schemas
+  const page = {...Page, properties: {...Page.properties, form: {anyOf: [Form, {type: 'null'}]}}}
+  for (const account of ['hr-head', 'chief-auditor'] as const) {
+    const client = await signedIn(parts, nobody, account)
+    for (const [address, may] of Object.entries(addresses).filter(([each]) => /^GET [^:.]+$/.test(each))) {
+      const answer = who(may, account) ? await client.getJson(address.slice(4)) : null
+      if (answer?.status === 200 && answer.headers.get('content-type')?.includes('json'))
+        t.deepEqual(faults(page, answer.json()), [], address)
+    }
+  }
+})
+
+once('whatever links a program follows, it meets no docket, national id or petitioner', async (t) => {
+  const parts = await seeded(t, exampleProvince)
+  const [{db, keys}, nobody] = [parts, await serve(t, parts)]
+  const secrets = [
+    ...(await db.selectFrom('docket').select('id').execute()).map(({id}) => id),
+    ...(await db.selectFrom('docketStep').select('id').execute()).map(({id}) => id),
+    ...(await db.selectFrom('official').selectAll().execute()).map((row) => readableNationalId(keys, row)),
+    ...(await db.selectFrom('petitioner').selectAll().execute()).map((row) => identityOf(keys, row)?.name),
+  ]
+  const secret = new RegExp(secrets.filter(Boolean).join('|'))
+  const lists = Object.keys(addresses).flatMap((address) => (/^GET [^:]+$/.test(address) ? address.slice(4) : []))
+  for (const account of ['hr-head', 'governor', 'secretary', 'centre-head']) {
+    const program = await programOf(await signedIn(parts, nobody, account), {access: 'read'})
+    const byKind = new Map(lists.map((path) => [path, path]))
+    let opened = 0
+    for (const path of byKind.values()) {
+      const {status, text, headers} = await program.get(path)
+      t.deepEqual([status < 500, headers.getSetCookie(), secret.exec(text)?.[0]], [true, [], undefined], path)
+      opened += Number(status === 200)
+      for (const [, href = ''] of text.matchAll(/"(\/[a-z][\w/.-]+)"/g)) {
+        const kind = href.replace(/[0-9A-Z]{26}|\d+|(?<=rules\/).+/g, ':')
+        if (!byKind.has(kind)) byKind.set(kind, href)
+      }
+    }
+    t.true(opened > 20, `${account} opens ${opened}`)
+  }
+})
+
+const manual = readFileSync('docs/connections.md', 'utf8')
+
+once('the manual has the examples of the page', (t) => {
+  t.true(manual.includes(curlExample('$MUKDA_URL')))
+  t.true(manual.includes(powerQueryExample('https://mukda.example.go.th')))
+})
+
+if (installed('curl') && installed('jq'))
+  once('the example in curl, as the manual has it, reads every page', async (t) => {
+    const parts = await seeded(t, exampleProvince)
+    const hr = await signedIn(parts, await serve(t, parts), 'hr-head')
+    const {secret} = await programOf(hr, {areas: ['personnel'], access: 'read'})
+    const [, script = ''] = /```sh\n(next=.+?)```/s.exec(manual) ?? []
+    const env = {PATH: process.env.PATH, MUKDA_URL: hr.url, MUKDA_TOKEN: secret}
+    const lines = (await promisify(execFile)('sh', ['-c', script], {env})).stdout.trimEnd().split('\n')
+    const {items, total} = (await hr.getJson('/personnel/officials')).json()
+    t.true(total > items.length)
+    t.is(lines.length, total)
+    t.is(lines[0], `"${items[0].name}","${items[0].position}","${items[0].unit}"`)
+  })
