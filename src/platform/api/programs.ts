@@ -6,7 +6,7 @@ export type DescribedList = {
   summary: string
   query: Record<string, z.ZodType>
   item: Record<string, z.ZodType>
-  place?: 'before'
+  place?: 'after' | 'before'
 }
 
 export type Programs = {

@@ -1,0 +1,31 @@
+import test from 'ava'
+import {person} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
+import {box} from './deeds.ts'
+import {houseFor} from './support.ts'
+
+let cookie = ''
+const house = houseFor({
+  async seed(parts) {
+    const unitId = (await seededUnits(parts)).named('จังหวัดมุกดาหาร').id
+    cookie = (await person(parts, {roles: ['hr-head'], unitId})).cookie
+  },
+})
+
+test.serial('the head of HR makes a token, a program reads with it, and she revokes it', async (t) => {
+  const page = await house().holding(cookie)
+  await page.goto('/account')
+  await page.getByRole('link', {name: 'โทเค็นสำหรับโปรแกรม'}).click()
+  await page.getByRole('link', {name: 'สร้างโทเค็น'}).click()
+  await box(page, 'ชื่อโทเค็น').fill('อัตรากำลังใน Excel')
+  await page.getByRole('checkbox', {name: 'บุคลากร ตำแหน่ง และคำสั่ง'}).check()
+  await page.getByRole('button', {name: 'สร้างโทเค็น'}).click()
+  const headers = {authorization: `Bearer ${await page.locator('#token').inputValue()}`}
+  const read = async () => (await fetch(`${house().url}/personnel/officials`, {headers})).status
+  t.is(await read(), 200)
+  await page.getByRole('link', {name: 'ไปที่รายการโทเค็น'}).click()
+  await page.locator('summary', {hasText: 'เพิกถอน'}).click()
+  await page.getByRole('button', {name: 'เพิกถอน'}).click()
+  await page.getByText('เพิกถอนโทเค็นแล้ว').waitFor()
+  t.is(await read(), 401)
+})
