@@ -40,7 +40,10 @@ once('the description is valid OpenAPI 3.1, with every address and its path para
     if (form) t.truthy(paths[form].get, address)
     if (/^\/(integrity|accounts?|decisions)\b/.test(path)) t.is(security.length, 1, address)
   }
-  t.like(paths['/meetings'].post, {'x-form': '/meetings/new', security: [{session: []}, {token: ['committee', 'write']}]})
+  t.like(paths['/meetings'].post, {
+    'x-form': '/meetings/new',
+    security: [{session: []}, {token: ['committee', 'write']}],
+  })
   t.deepEqual(faults(components.schemas.Refusal, (await nobody.getJson('/meetings')).json()), [])
 })
 
