@@ -23,6 +23,7 @@ import {mail} from './platform/mail/index.ts'
 import {mandates} from './platform/mandate/index.ts'
 import {registers} from './platform/register/index.ts'
 import {settings} from './platform/settings/index.ts'
+import {signOn} from './platform/sign-on/index.ts'
 import type {Slice} from './platform/slice.ts'
 import {tables} from './platform/table/index.ts'
 import {trail} from './platform/trail/index.ts'
@@ -35,6 +36,7 @@ import {quality} from './quality/index.ts'
 export const slices: Slice[] = [
   home,
   identity,
+  signOn,
   mandates,
   decision,
   documents,

@@ -3,6 +3,7 @@
 import {join, resolve} from 'node:path'
 import {z} from 'zod'
 import {type MailConfig, readMailConfig} from './mail/mail-config.ts'
+import {type Provider, readProvider} from './sign-on/provider-config.ts'
 
 const port = z.coerce.number().int().min(0).max(65535)
 const day = z.string().regex(/^\d{4}-\d\d-\d\d$/)
@@ -66,6 +67,7 @@ export type Config = {
   tls: {cert: string; key: string} | null
   trustedProxies: string[]
   mail: MailConfig | null
+  provider: Provider | null
   today: string | null
   demo: boolean
 }
@@ -109,6 +111,7 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
     tls: cert && key ? {cert, key} : null,
     trustedProxies: (read('TRUSTED_PROXIES') ?? '').split(/[, ]+/).filter(Boolean),
     mail: readMailConfig(env, options.demo === true, wrong),
+    provider: readProvider(env, wrong),
     today: read('TODAY') ?? null,
     demo: options.demo === true,
   }

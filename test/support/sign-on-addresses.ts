@@ -1,3 +1,11 @@
 import type {May} from './addresses.ts'
 
-export const signOnAddresses: Record<string, May> = {}
+export const signOnAddresses: Record<string, May> = {
+  'GET /sign-on': 'public',
+  'GET /sign-on/return': 'public',
+  'GET /sign-on/proof': 'public',
+  'POST /sign-on/proof': 'public',
+  'GET /sign-on/provider': ['admin'],
+  'GET /sign-on/trial': ['admin'],
+  'POST /account/sign-on/removal': 'everybody',
+}

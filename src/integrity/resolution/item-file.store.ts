@@ -20,7 +20,11 @@ export async function handOvers(db: Reader, accountIds: string[], since: string)
     .select(['event.id', 'account.id as accountId', 'account.name', 'account.accountName'])
     .where('event.subject', '=', 'Account')
     .where('event.subjectId', 'in', ['', ...accountIds])
-    .where('event.type', 'in', ['identity.account.link-used', 'identity.account.tied'])
+    .where('event.type', 'in', [
+      'identity.account.link-used',
+      'identity.account.tied',
+      'identity.account.sign-on-linked',
+    ])
     .where('event.at', '>', since)
     .orderBy('event.id')
     .execute()

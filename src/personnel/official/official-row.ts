@@ -1,6 +1,7 @@
 // Makes the row of an official from his values: what is stored encrypted, and what is calculated from the rest.
 import {blindIndex, seal, unseal} from '../../platform/encryption.ts'
 import type {Keys} from '../../platform/secrets.ts'
+import {nationalIdPurpose as purpose} from '../../platform/thai/national-id.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import {sortKey} from '../../platform/thai/sort-key.ts'
 import {retirementAge, retirementDay} from '../retirement/retirement.ts'
@@ -13,8 +14,6 @@ export type OfficialValues = Omit<OfficialRead, 'nationalId'>
 
 /** A row whose status, type and level come from the fixed lists, as in every row of the register. */
 export type OfficialRow = OfficialTable & OfficialValues
-
-const purpose = 'official.national_id'
 
 /** A keyed hash by which a national id can be found, but not read. */
 export const nationalIdIndex = (keys: Pick<Keys, 'index'>, nationalId: string): string =>

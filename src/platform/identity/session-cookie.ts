@@ -10,7 +10,7 @@ const isSecure = (config: Pick<Config, 'publicUrl' | 'tls'>) =>
   config.publicUrl?.startsWith('https:') === true || config.tls !== null
 
 /** Whether the cookie needs https is taken from the settings: behind a proxy the socket does not tell. */
-function giveCookie(ctx: Ctx, config: Config, name: string, value: string | null, maxAge?: number): void {
+export function giveCookie(ctx: Ctx, config: Config, name: string, value: string | null, maxAge?: number): void {
   ctx.cookies.secure = isSecure(config)
   const kept = maxAge === undefined ? {} : {maxAge}
   ctx.cookies.set(name, value, {httpOnly: true, sameSite: 'lax', secure: isSecure(config), path: '/', ...kept})

@@ -43,7 +43,7 @@ const wrong = () => {
 
 /**
  * Signs in with account name and password. Words, status and cost of a refusal are the same whether the account exists
- * or not, is closed, or has no password yet.
+ * or not, is closed, or has no password yet. `admit` may still refuse whoever knew the password.
  * @throws Refusal invalid; too-many with the seconds to wait
  */
 export async function signIn(
@@ -51,6 +51,7 @@ export async function signIn(
   caller: Caller,
   {accountName, password}: {accountName: string; password: string},
   browser: Browser,
+  admit: (work: Work, owner: Owner) => Promise<void>,
 ): Promise<SignedIn> {
   const account = await accountToSignIn(parts.db, accountName)
   const device = account ? knownDevice(parts.keys, browser.marks, account) : null
@@ -58,6 +59,7 @@ export async function signIn(
   const right = await verifyPassword(account && !account.closedAt ? account.passwordHash : null, password)
   if (!account || !right) throw wrong()
   return inWork(parts, asOwner(caller, account), async (work) => {
+    await admit(work, account)
     await forgive(work.db, keys.own, keys.shared, work.now)
     return startSession(parts, work, account, browser)
   })

@@ -1,10 +1,11 @@
 import type {Ctx} from '../http/context.ts'
 import {doorsOf} from '../http/doors.ts'
-import {formModel} from '../http/form.ts'
+import {type FieldDefinition, formModel} from '../http/form.ts'
 import {actionRoute, type Done, formRoute, type Given} from '../http/form-route.ts'
 import {show, wordsFor} from '../http/page.ts'
 import {readForm} from '../http/read-form.ts'
 import {Refusal} from '../refusal.ts'
+import {admitPassword, signOnOffer} from '../sign-on/offer.ts'
 import type {Parts, Routes} from '../slice.ts'
 import {inWork} from '../work.ts'
 import {demoPeople} from './demo.routes.ts'
@@ -34,7 +35,10 @@ export function signInRoutes(router: Routes, parts: Parts): void {
 
 async function submitSignIn(ctx: Ctx, parts: Parts): Promise<Done> {
   const form = readForm(signInForm, ctx.state.body)
-  giveSession(ctx, parts.config, await signIn(parts, ctx.state.caller, form, browserOf(ctx)))
+  const signed = await signIn(parts, ctx.state.caller, form, browserOf(ctx), ({db}, owner) =>
+    admitPassword(parts, db, owner),
+  )
+  giveSession(ctx, parts.config, signed)
   return {location: localPath(ctx.state.body.to)}
 }
 
@@ -49,21 +53,17 @@ export async function sayingHowLong<T>(ctx: Ctx, act: () => Promise<T>): Promise
   }
 }
 
+export const signInFields: FieldDefinition[] = [
+  {name: 'accountName', kind: 'text', label: 'identity.account.accountName', autocomplete: 'username', max: 255},
+  {name: 'password', kind: 'password', label: 'identity.password.one', autocomplete: 'current-password'},
+]
+
 async function signInPage(ctx: Ctx, parts: Parts, given: Given) {
   const t = wordsFor(ctx)
   const accountName = given.values?.accountName ?? ''
-  const form = formModel(
-    {
-      fields: [
-        {name: 'accountName', kind: 'text', label: 'identity.account.accountName', autocomplete: 'username', max: 255},
-        {name: 'password', kind: 'password', label: 'identity.password.one', autocomplete: 'current-password'},
-      ],
-      submission: null,
-    },
-    {accountName},
-    given.problems,
-    t,
-  )
+  const form = formModel({fields: signInFields, submission: null}, {accountName}, given.problems, t)
+  const to = localPath(given.values ? given.values.to : ctx.query.to)
+  const signOn = await signOnOffer(parts, to)
   const doors = []
   for (const {under, label, isOpen} of doorsOf(parts))
     if (await isOpen(parts)) doors.push({label: t(label), href: `/${under}`})
@@ -73,9 +73,10 @@ async function signInPage(ctx: Ctx, parts: Parts, given: Given) {
     crumbs: [],
     form,
     action: inLanguage(ctx, '/sign-in'),
-    to: localPath(given.values ? given.values.to : ctx.query.to),
+    to,
+    signOn,
     refused: refusedNotice(given, t),
-    folded: parts.config.demo && given.values === null,
+    folded: (parts.config.demo || signOn?.only === true) && given.values === null,
     demo: parts.config.demo ? await demoPeople(parts, t) : null,
   }
 }

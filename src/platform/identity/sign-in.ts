@@ -63,7 +63,11 @@ export function localPath(to: unknown): string {
   if (typeof to !== 'string' || !/^\/(?![/\\])[^\\\s]*$/.test(to)) return '/'
   if (!URL.canParse(to, here)) return '/'
   const {origin, pathname, search} = new URL(to, here)
-  if (origin !== here || pathname.startsWith('//') || /^\/(sign-in|sign-out|setup|links)(\/|$)/.test(pathname))
+  if (
+    origin !== here ||
+    pathname.startsWith('//') ||
+    /^\/(sign-in|sign-out|sign-on(?!\/provider)|setup|links)(\/|$)/.test(pathname)
+  )
     return '/'
   return pathname + search
 }

@@ -36,6 +36,7 @@ export const knownSettings = {
   'backup.kept': {kind: 'number', default: 7, min: 1, max: 365},
   'sessions.idleHours': {kind: 'number', default: 2, min: 1, max: 8},
   'sessions.absoluteHours': {kind: 'number', default: 12, min: 1, max: 24},
+  'signOn.passwords': {kind: 'switch', default: 'on'},
   'audit.secondLookDays': {kind: 'number', default: 3, min: 1, max: 60},
   // no law sets it
   'audit.answerAnewDays': {kind: 'number', default: 15, min: 1, max: 90},

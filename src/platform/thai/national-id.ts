@@ -3,6 +3,9 @@ import type {Message} from '../refusal.ts'
 import {cleanText} from './clean-text.ts'
 import {arabicDigits} from './digits.ts'
 
+/** Under which the register seals and hashes it. */
+export const nationalIdPurpose = 'official.national_id'
+
 export type ReadNationalId = {ok: true; id: string} | {ok: false; problem: Message}
 
 /** Reads an id written plainly, with dashes or spaces, in Thai digits or after an apostrophe. Returns its 13 digits. */

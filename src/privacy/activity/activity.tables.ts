@@ -31,6 +31,7 @@ export const ownActivities = {
     role_grant: himself,
     session: himself,
     api_token: never,
+    sign_on_link: never,
     mandate: himself,
     event: never,
     traffic: never,

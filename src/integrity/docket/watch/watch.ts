@@ -54,7 +54,7 @@ async function rest(work: Work, held: Awaited<ReturnType<typeof dutiesOf>>): Pro
   if (held.length > 0) await renewAbilities(work)
 }
 
-/** Whoever made the link, or tied the account, may be the one who signs in now. */
+/** Whoever made the link, tied the account or wrote the national id may be the one who signs in now. */
 async function distrust(work: Work, accountIds: string[]): Promise<void> {
   if (accountIds.length === 0) return
   await rest(work, await dutiesOf(work.db, accountIds))
@@ -86,7 +86,7 @@ export async function followChanges(work: Work, events: readonly Recorded[]): Pr
   const accountIds = idsOf(/^identity\.account\.(renamed|tied|closed|reopened)$/)
   const entryIds = idsOf(/^personnel\.entry\./)
   const grants = await grantsAmong(work.db, idsOf(/^identity\.role-grant\./))
-  await distrust(work, idsOf(/^identity\.account\.(link-used|tied)$/))
+  await distrust(work, idsOf(/^identity\.account\.(link-used|tied|sign-on-linked)$/))
   await restFormerOfficers(work, grants)
   const ofOffice =
     grants.some(({role}) => desks.some((desk) => desk === role)) ||

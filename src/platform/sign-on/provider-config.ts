@@ -1,0 +1,65 @@
+// The provider of sign-on, as the environment names it.
+
+export type Provider = {
+  issuer: string
+  clientId: string
+  clientSecret: string
+  /** What people call it. */
+  name: string
+  scopes: string
+  /** Null: no claim is trusted to be a national id. */
+  nationalIdClaim: string | null
+  /** Nobody is signed in by it; it serves the administrator's trial alone. */
+  trialOnly: boolean
+  /** Seconds to wait for each of its answers. */
+  patience: number
+}
+
+const thaid = {name: 'ThaiD', scopes: 'openid pid', nationalIdClaim: 'pid'}
+
+const presets: Record<string, Partial<Provider>> = {
+  thaid: {...thaid, issuer: 'https://imauth.bora.dopa.go.th'},
+  // there anybody may type any national id
+  'thaid-sandbox': {...thaid, issuer: 'https://imauthsbx.bora.dopa.go.th', trialOnly: true},
+}
+
+const isIssuer = ({protocol, hostname, href, origin, pathname}: URL) =>
+  (protocol === 'https:' || (protocol === 'http:' && /^(127\.0\.0\.1|localhost)$/.test(hostname))) &&
+  href === origin + pathname &&
+  !pathname.includes('/.well-known/')
+
+/** Null where none is named. What is wrong is added to `wrong`, never with a value: any might be the secret. */
+export function readProvider(env: Record<string, string | undefined>, wrong: string[]): Provider | null {
+  const {OIDC_ISSUER: named = '', OIDC_CLIENT_ID: clientId, OIDC_CLIENT_SECRET: clientSecret} = env
+  if (!named && !clientId && !clientSecret) return null
+  const url = URL.parse(presets[named.toLowerCase()]?.issuer ?? named)
+  const preset = Object.values(presets).find(({issuer}) => issuer === url?.origin)
+  const scopes = env.OIDC_SCOPES || preset?.scopes || 'openid email'
+  const say = (name: string, wants: string, example: string) =>
+    wrong.push(`${name} is not ${wants}. Example: ${name}=${example}`)
+  if (!url || !isIssuer(url))
+    say(
+      'OIDC_ISSUER',
+      "thaid, thaid-sandbox or the provider's https address without /.well-known/",
+      'https://sso.example.go.th',
+    )
+  if (!clientId) say('OIDC_CLIENT_ID', 'set, which sign-on needs', 'mukda')
+  if (!clientSecret) say('OIDC_CLIENT_SECRET', 'set, which sign-on needs', 'what-the-provider-gave')
+  if (!scopes.split(' ').includes('openid'))
+    say('OIDC_SCOPES', 'a list with openid, separated by spaces', '"openid email"')
+  if (!url || !clientId || !clientSecret) return null
+  return {
+    issuer: url.href,
+    clientId,
+    clientSecret,
+    name: env.OIDC_NAME || preset?.name || url.hostname,
+    scopes,
+    nationalIdClaim: env.OIDC_NATIONAL_ID_CLAIM || preset?.nationalIdClaim || null,
+    trialOnly: preset?.trialOnly ?? false,
+    patience: 8,
+  }
+}
+
+/** The provider by which people sign in, if there is one. */
+export const offered = ({provider}: {provider: Provider | null}): Provider | null =>
+  provider && !provider.trialOnly ? provider : null

@@ -1,0 +1,74 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {owner, password} from '../platform/sign-on/office.ts'
+import {idOf} from '../support/personnel-file.ts'
+import {withProvider} from '../support/provider.ts'
+import {seededUnits} from '../support/units.ts'
+import {axe, tooWide} from './checks.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({
+  demo: false,
+  async seed(parts) {
+    const unitId = (await seededUnits(parts)).named('จังหวัดมุกดาหาร').id
+    await owner(parts, unitId, 'admin', idOf(1), ['administrator'])
+  },
+})
+
+const press = (page: Page, name: string) => page.getByRole('button', {name}).click()
+const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
+
+async function atProvider(page: Page) {
+  await page.getByLabel('login').fill('him')
+  await press(page, 'Go')
+}
+
+async function typePassword(page: Page, button: string) {
+  await page.locator('[name=accountName]').fill('admin')
+  await page.locator('[name=password]').fill(password)
+  await press(page, button)
+}
+
+test.serial(
+  'one signs on for the first time and again, tries the provider, and gets in while it is down',
+  async (t) => {
+    // another site than the provider's, as cookies see it
+    const url = house().url.replace('127.0.0.1', 'localhost')
+    const provider = await withProvider(t, house().parts, url)
+    provider.people.him = {pid: idOf(1)}
+    const isSound = async (page: Page, text: string) => {
+      await page.getByText(text).first().waitFor()
+      t.deepEqual([...(await axe(page)), ...(await tooWide(page))], [])
+    }
+    const arrive = async () => {
+      const page = await house().visitor({baseURL: url, viewport: {width: 375, height: 800}})
+      await page.goto('/account')
+      await isSound(page, 'หรือใช้ชื่อผู้ใช้และรหัสผ่าน')
+      await follow(page, 'เข้าสู่ระบบด้วย ThaiD')
+      return page
+    }
+
+    const first = await arrive()
+    await atProvider(first)
+    await isSound(first, 'ยืนยันว่าเป็นบัญชีของท่าน')
+    await typePassword(first, 'เชื่อมบัญชีและเข้าสู่ระบบ')
+    await isSound(first, 'เชื่อมแล้วด้วยเลขประจำตัวประชาชน')
+
+    const again = await arrive()
+    await atProvider(again)
+    await again.getByText('เชื่อมแล้วด้วยเลขประจำตัวประชาชน').waitFor()
+    await again.goto('/')
+    await follow(again, 'การเข้าสู่ระบบผ่านผู้ให้บริการยืนยันตัวตน')
+    await follow(again, 'ทดลองยืนยันตัวตน')
+    await isSound(again, 'เชื่อมกับบัญชี admin อยู่แล้ว')
+
+    provider.trouble = {at: '/', how: 'down'}
+    const without = await arrive()
+    await isSound(without, 'ขณะนี้ติดต่อ ThaiD ไม่ได้')
+    await follow(without, 'เข้าสู่ระบบด้วยรหัสผ่าน')
+    await typePassword(without, 'เข้าสู่ระบบ')
+    await without.locator('summary', {hasText: 'ยกเลิกการเชื่อม'}).click()
+    await press(without, 'ยืนยันยกเลิกการเชื่อม')
+    await isSound(without, 'ยกเลิกการเชื่อมแล้ว')
+  },
+)

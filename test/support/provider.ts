@@ -1,0 +1,145 @@
+// A real provider of OpenID Connect, which can be made to lie, hang or be down; and a browser's way through it.
+import {generateKeyPairSync, sign} from 'node:crypto'
+import {createServer} from 'node:http'
+import type {AddressInfo} from 'node:net'
+import type {ExecutionContext} from 'ava'
+import Provider, {type Adapter, type AdapterPayload} from 'oidc-provider'
+import {readProvider} from '../../src/platform/sign-on/provider-config.ts'
+import type {Parts} from '../../src/platform/slice.ts'
+
+const newKey = () => generateKeyPairSync('ec', {namedCurve: 'P-256'}).privateKey
+const ownKey = newKey()
+export const clientSecret = 'a-secret+of/the:client='
+
+type Claims = Record<string, unknown>
+
+export type TestProvider = {
+  /** The claims of its people, by subject. */
+  people: Record<string, Claims>
+  /** Changes claims of the token, which is then signed anew; `forged` by another key, `unsigned` by none. */
+  lie: Claims | 'forged' | 'unsigned' | null
+  /** At addresses that begin so. */
+  trouble: {at: string; how: 'down' | 'hangs' | 'fails' | 'babbles'} | null
+  /** Gives its last token again for any code. */
+  repeats: boolean
+  asked: string[]
+}
+
+const encoded = (part: object) => Buffer.from(JSON.stringify(part)).toString('base64url')
+
+function lied(token: string, lie: NonNullable<TestProvider['lie']>): string {
+  const [head, body = ''] = token.split('.')
+  if (lie === 'unsigned') return `${encoded({alg: 'none'})}.${body}.`
+  const claims = {...JSON.parse(Buffer.from(body, 'base64url').toString()), ...(lie === 'forged' ? {} : lie)}
+  const key = lie === 'forged' ? newKey() : ownKey
+  const text = `${head}.${encoded(claims)}`
+  return `${text}.${sign('sha256', Buffer.from(text), {key, dsaEncoding: 'ieee-p1363'}).toString('base64url')}`
+}
+
+function inMemory(): Adapter {
+  const kept = new Map<string, AdapterPayload>()
+  return {
+    upsert: async (id, payload) => void kept.set(id, payload),
+    find: async (id) => kept.get(id),
+    findByUid: async (uid) => [...kept.values()].find((each) => each.uid === uid),
+    findByUserCode: async () => undefined,
+    consume: async (id) => void kept.set(id, {...kept.get(id), consumed: Date.now() / 1000}),
+    destroy: async (id) => void kept.delete(id),
+    revokeByGrantId: async () => {},
+  }
+}
+
+const loginPage =
+  '<!doctype html><html lang="en"><title>Provider</title><link rel="icon" href="data:,"><form><input name="login" aria-label="login"><button>Go</button></form>'
+
+/** Starts it, and makes it the provider of the application that is served at `url`. */
+export async function withProvider(t: Pick<ExecutionContext, 'teardown'>, parts: Parts, url: string) {
+  const it: TestProvider = {people: {}, lie: null, trouble: null, repeats: false, asked: []}
+  const server = createServer({keepAliveTimeout: 120_000})
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  t.teardown(() => {
+    server.closeAllConnections()
+    server.close()
+  })
+  const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const provider = new Provider(issuer, {
+    clients: [
+      {
+        client_id: 'mukda',
+        client_secret: clientSecret,
+        redirect_uris: [`${url}/sign-on/return`],
+        id_token_signed_response_alg: 'ES256',
+      },
+    ],
+    adapter: (_model: string) => inMemory(),
+    jwks: {keys: [ownKey.export({format: 'jwk'})]},
+    cookies: {keys: ['for tests']},
+    pkce: {required: () => true},
+    claims: {openid: ['sub'], pid: ['pid'], email: ['email', 'email_verified'], profile: ['name']},
+    features: {devInteractions: {enabled: false}},
+    ttl: {AccessToken: 600, Grant: 600, IdToken: 600, Interaction: 600, Session: 600},
+    findAccount: (_ctx, sub) => ({accountId: sub, claims: () => ({sub, ...it.people[sub]})}),
+  })
+  let last: {id_token: string} | undefined
+  provider.use(async (ctx, next) => {
+    if (ctx.path === '/token' && it.repeats) return void Object.assign(ctx, {body: last})
+    if (!ctx.path.startsWith('/interaction/')) {
+      await next()
+      if (ctx.path !== '/token' || ctx.status !== 200) return
+      last = ctx.body as {id_token: string}
+      if (it.lie) last.id_token = lied(last.id_token, it.lie)
+      return
+    }
+    const accountId = ctx.query.login
+    if (typeof accountId !== 'string') return void Object.assign(ctx, {body: loginPage})
+    const grant = new provider.Grant({accountId, clientId: 'mukda'})
+    grant.addOIDCScope('openid pid email profile')
+    const result = accountId ? {login: {accountId}, consent: {grantId: await grant.save()}} : {error: 'access_denied'}
+    ctx.redirect(await provider.interactionResult(ctx.req, ctx.res, result))
+  })
+  const answer = provider.callback()
+  server.on('request', (request, response) => {
+    it.asked.push(request.url ?? '')
+    const how = it.trouble && request.url?.startsWith(it.trouble.at) ? it.trouble.how : null
+    if (how === 'down') request.socket.destroy()
+    if (how === 'fails' || how === 'babbles') response.writeHead(how === 'fails' ? 502 : 200).end('<html>')
+    if (how === null) void answer(request, response)
+  })
+  const env = {OIDC_ISSUER: issuer, OIDC_CLIENT_ID: 'mukda', OIDC_CLIENT_SECRET: clientSecret, OIDC_NAME: 'ThaiD'}
+  const read = readProvider({...env, OIDC_SCOPES: 'openid pid email profile', OIDC_NATIONAL_ID_CLAIM: 'pid'}, [])
+  if (!read) throw new Error('no provider')
+  parts.config.provider = {...read, patience: 60}
+  return Object.assign(it, {config: parts.config.provider})
+}
+
+type Visited = {at: URL; status: number; text: string}
+
+/** Keeps cookies and follows redirects. */
+export function visitor(url: string, cookie = '') {
+  const jar = new Map(cookie ? [cookie.split('=') as [string, string]] : [])
+  const cookies = () => [...jar].map((pair) => pair.join('=')).join('; ')
+  /** `stop`: the beginning of a path to which it does not go on. */
+  async function go(to: string, form?: Record<string, string>, stop = '-'): Promise<Visited> {
+    const at = new URL(to, url)
+    if (at.pathname.startsWith(stop)) return {at, status: 0, text: ''}
+    const sent = form ? {method: 'POST', body: new URLSearchParams(form)} : {}
+    const answer = await fetch(at, {...sent, redirect: 'manual', headers: {cookie: cookies(), origin: url}})
+    for (const set of answer.headers.getSetCookie()) {
+      const [, name = '', value] = /^([^=]+)=([^;]*)/.exec(set) ?? []
+      if (value) jar.set(name, value)
+      else jar.delete(name)
+    }
+    const [text, next] = [await answer.text(), answer.headers.get('location')]
+    return next ? go(new URL(next, at).href, undefined, stop) : {at, status: answer.status, text}
+  }
+  return {
+    go,
+    cookies,
+    isIn: () => jar.has('mukda_session'),
+    /** The whole way, as this subject; an empty one cancels. */
+    async signOn(subject: string, from = '/sign-on', stop?: string) {
+      const there = await go(from)
+      return there.at.origin === url ? there : go(`${there.at.href}?login=${subject}`, undefined, stop)
+    },
+  }
+}
