@@ -22,6 +22,7 @@ import {jobs} from './platform/jobs/index.ts'
 import {mail} from './platform/mail/index.ts'
 import {mandates} from './platform/mandate/index.ts'
 import {registers} from './platform/register/index.ts'
+import {search} from './platform/search/index.ts'
 import {settings} from './platform/settings/index.ts'
 import {signOn} from './platform/sign-on/index.ts'
 import type {Slice} from './platform/slice.ts'
@@ -66,4 +67,5 @@ export const slices: Slice[] = [
   privacy,
   retention,
   traffic,
+  search,
 ]

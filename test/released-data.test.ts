@@ -62,6 +62,13 @@ onceOf(test)('what the first released version stored opens whole', async (t) => 
   const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
   t.deepEqual([copies.length, new Set(copies.map(({originId}) => originId)).size], [24, 12], 'two copies of each thing')
   const nobody = await serve(t, parts)
+  const chief = await signedIn(parts, nobody, 'chief-auditor')
+  for (const {id, title} of await db.selectFrom('finding').select(['id', 'title']).execute())
+    t.true(
+      (await chief.get(`/search?kind=findings&q=${encodeURIComponent(title.slice(3, 20))}`)).text.includes(id),
+      title,
+    )
+  t.deepEqual(await db.selectFrom('searchEntry').select('id').where('shelf', '=', 0).execute(), [])
   const accounts = await db.selectFrom('account').select('accountName').execute()
   t.true(accounts.length > 15)
   for (const {accountName: account} of accounts) {

@@ -94,6 +94,7 @@ export const audit: Slice = {
   tasks: later(async () => (await import('./tiles.ts')).tasks),
   panels: later(async () => (await import('./panels.ts')).panels),
   live: {'audit-results': later(async () => (await import('./annual-report/live.ts')).auditResults)},
+  search: {hears: ['Finding', 'Engagement', 'Unit'], sources: async () => (await import('./search.store.ts')).sources},
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
   jobs: {

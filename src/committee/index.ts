@@ -61,6 +61,10 @@ export const committee: Slice = {
     ...allMinutes.record,
     ...oversightRecords,
   },
+  search: {
+    hears: [meetingSubject, 'Committee', resolutionSubject],
+    sources: async () => (await import('./search.store.ts')).sources,
+  },
   judged: [judgedCommittee, judgedMeeting, judgedResolution],
   panels: later(async () => (await import('./panels.ts')).panels),
   tiles: later(async () => (await import('./tiles.ts')).tiles),

@@ -44,6 +44,7 @@ export const compliance: Slice = {
   },
   listeners: ({slices}) => [checkWhatChanges(slices)],
   records,
+  search: {sources: async (slices) => (await import('./search.ts')).sources(slices)},
   lawNumbers: later(async () => (await import('./number-in-force.ts')).lawNumbers),
   panels: later(async () => (await import('./panel.ts')).resultsPanel),
   async start(parts) {

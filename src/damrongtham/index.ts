@@ -56,6 +56,7 @@ export const damrongtham: Slice = {
       ? (await import('./report/agencies.page.ts')).riskPanels(parts, caller, of, lang)
       : link.linkPanels(parts, caller, of, lang),
   judged: [...counter.judged, link.judgedLink, judgedMatters],
+  search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
   offers: {[matterSubject]: offeredMatters, ...counter.offers},
   live: {'complaint-times': later(async () => (await import('./report/live.ts')).complaintTimes)},
   ties: handedOverTies,

@@ -148,6 +148,10 @@ export const personnel: Slice = {
     'hr-plan': later(async () => (await import('./live/live.ts')).hrPlan),
     'hr-report': later(async () => (await import('./live/live.ts')).hrReport),
   },
+  search: {
+    hears: ['Position', 'Order', 'Certificate', 'CommissionLetter'],
+    sources: async () => (await import('./search.store.ts')).sources,
+  },
   offers: {Order: offeredOrders},
   demo: async (parts) => (await import('./demo.ts')).demo(parts),
   tiles: later(async () => (await import('./tiles.ts')).tiles),

@@ -22,6 +22,7 @@ import type {Lang} from './messages/index.ts'
 import type {Message} from './refusal.ts'
 import type {JudgedRecord, JudgedSubject} from './rules/judged.ts'
 import type {Certainty, Parameters} from './rules/rule.ts'
+import type {Source} from './search/source.ts'
 import type {Keys} from './secrets.ts'
 import type {Intake} from './table/sent/sent.intake.ts'
 import type {About} from './table/sent/sent.ts'
@@ -230,6 +231,8 @@ export type Slice = {
   tables?: Record<string, (parts: Parts, caller: Caller, about: About) => Promise<Intake>>
   /** Records that it can destroy, by their kind in `rules/parameters/retention.json`. */
   disposes?: Record<string, () => Promise<Disposable>>
+  /** What the search finds of it. `hears`: the subjects of the events that its indexed sources follow. */
+  search?: {hears?: readonly string[]; sources(slices: readonly Slice[]): Promise<Source[]>}
   panels?: PanelsFor
   /** What stands on everybody's first page below his work. */
   firstPage?(parts: Parts, caller: Caller, lang: Lang): Promise<Panel[]>

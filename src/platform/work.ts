@@ -167,6 +167,9 @@ export const housekeeping = new Set([
   'checked_day',
   'check_pending',
   'check_state',
+  // follow from the records
+  'search_entry',
+  'search_trigram',
 ])
 
 function noticeWrites(written: Set<string>): KyselyPlugin {

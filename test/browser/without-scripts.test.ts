@@ -13,7 +13,7 @@ test.serial('without scripts one signs in, seeks, filters and corrects', async (
   await page.goto('/personnel/officials')
   await page.getByRole('button', {name: 'นายธนกร อินทร์โคศรี'}).click()
   t.is(new URL(page.url()).pathname, '/personnel/officials', 'signing in leads to where one was going')
-  await page.getByRole('searchbox').fill('ปาริชา')
+  await page.getByRole('searchbox', {name: 'ค้นหาบุคลากร'}).fill('ปาริชา')
   await page.getByRole('button', {name: 'ค้นหา'}).click()
   t.is(await page.locator('tbody tr').count(), 5)
   await page.getByRole('link', {name: 'ตัวกรอง'}).click()

@@ -14,10 +14,14 @@ export const resolutionsAtOnce = 50
  */
 export type Wanted = {committeeId?: string; kind?: string; day?: string; id?: string}
 
-/** `part`: the text searched for. `days`: the only days to be searched. */
-type Question = Wanted & {part?: string; days?: string[]}
+/** `parts`: the texts searched for. `days`: the only days to be searched. */
+type Question = Wanted & {parts?: readonly string[]; days?: string[]; limit?: number}
 
-function resolutions(db: Reader, ability: Ability, {committeeId, kind, day, id, part, days}: Question) {
+/** Capitals count in one of the two databases, so both compare small letters. */
+const has = (column: string, part: string) => matches(sql`lower(${sql.ref(column)})`, part.toLowerCase())
+
+function resolutions(db: Reader, ability: Ability, question: Question) {
+  const {committeeId, kind, day, id, parts = [], days, limit = resolutionsAtOnce + 1} = question
   let query = joinedInOrder(db, db.selectFrom('resolution'))
     .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
     .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
@@ -29,11 +33,11 @@ function resolutions(db: Reader, ability: Ability, {committeeId, kind, day, id, 
   if (committeeId !== undefined) query = query.where('resolution.committeeId', '=', committeeId)
   if (kind !== undefined) query = query.where('agendaItem.kind', '=', kind)
   if (days !== undefined) query = query.where('resolution.resolvedOn', 'in', days)
-  if (part !== undefined)
+  for (const part of parts)
     query = query.where((where) =>
       where.or([
-        matches(where.ref('resolution.text'), part),
-        matches(where.ref('agendaItem.title'), part),
+        has('resolution.text', part),
+        has('agendaItem.title', part),
         // only whoever keeps the resolution may search by the people it concerns
         where.and([
           visible(ability, 'keep', 'Resolution', 'resolution'),
@@ -42,7 +46,7 @@ function resolutions(db: Reader, ability: Ability, {committeeId, kind, day, id, 
               .selectFrom('itemParty')
               .select('itemParty.id')
               .whereRef('itemParty.itemId', '=', 'resolution.itemId')
-              .where((party) => matches(party.ref('itemParty.name'), part)),
+              .where(has('itemParty.name', part)),
           ),
         ]),
       ]),
@@ -51,11 +55,7 @@ function resolutions(db: Reader, ability: Ability, {committeeId, kind, day, id, 
     query = query
       .where('resolution.resolvedOn', '<=', day)
       .where((where) => where.or([where('resolution.resolvedOn', '<', day), where('resolution.id', '<', id)]))
-  return query
-    .orderBy('resolution.resolvedOn', 'desc')
-    .orderBy('resolution.id', 'desc')
-    .limit(sql.lit(resolutionsAtOnce + 1))
-    .execute()
+  return query.orderBy('resolution.resolvedOn', 'desc').orderBy('resolution.id', 'desc').limit(sql.lit(limit)).execute()
 }
 
 /**
@@ -65,21 +65,30 @@ function resolutions(db: Reader, ability: Ability, {committeeId, kind, day, id, 
 const lots = [32, 256, 2048]
 
 /** Resolutions that contain this text, the latest first; all of them if it is empty. */
-export async function visibleResolutions(
+export function visibleResolutions(
   db: Reader,
   ability: Ability,
   {text, ...wanted}: Wanted & {text: string},
 ): Promise<ResolutionRow[]> {
-  if (text === '') return resolutions(db, ability, wanted)
-  const days = await daysWith(db, text, wanted.day ?? null)
+  return text === '' ? resolutions(db, ability, wanted) : resolutionsWith(db, ability, [text], wanted)
+}
+
+/** The same for several texts, all of which must be there. `from`: the earliest day. */
+export async function resolutionsWith(
+  db: Reader,
+  ability: Ability,
+  parts: readonly string[],
+  {from = '', limit = resolutionsAtOnce + 1, ...wanted}: Wanted & {from?: string; limit?: number},
+): Promise<ResolutionRow[]> {
+  const days = (await daysWith(db, parts[0] ?? '', wanted.day ?? null)).filter((day) => day >= from)
   const found: ResolutionRow[] = []
-  for (let at = 0, lot = 0; at < days.length && found.length <= resolutionsAtOnce; lot++) {
+  for (let at = 0, lot = 0; at < days.length && found.length < limit; lot++) {
     const size = lots[lot] ?? 2048
     const some = days.slice(at, at + size)
-    found.push(...(await resolutions(db, ability, {...wanted, part: text, days: some})))
+    found.push(...(await resolutions(db, ability, {...wanted, parts, days: some, limit})))
     at += size
   }
-  return found.slice(0, resolutionsAtOnce + 1)
+  return found.slice(0, limit)
 }
 
 export type ResolutionRow = Awaited<ReturnType<typeof resolutions>>[number]

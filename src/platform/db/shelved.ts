@@ -6,6 +6,7 @@ import {newId} from '../ids.ts'
 import {inBatches} from './batches.ts'
 import type {Reader, Writer} from './database.ts'
 import {insertMany} from './kept-insert.ts'
+import {keptQuery} from './kept-query.ts'
 import {bothOf, inOrder, packShelves, type Shelves, soughtFor, trigramsOf, unpackShelves} from './shelves.ts'
 
 /**
@@ -29,15 +30,22 @@ const mostTrigrams = 12
 /** With so few shelves left, looking at them costs less than narrowing them further. */
 const fewShelves = 32
 
-/** The index kept in `table`, whose rows are of the type `TrigramTable`. */
-export function shelvesIn(table: string) {
+/** The index kept in `table`, whose rows are of the type `TrigramTable`. Several share a table by their `number`. */
+export function shelvesIn(table: string, number = 0) {
+  const base = number << 24
   const noted = new WeakMap<object, Noted>()
   const rows = (db: Reader) => (db as unknown as Kysely<Record<string, TrigramTable>>).selectFrom(table)
+  const lists = (db: Reader) => rows(db).select(['trigram', 'shelves'])
+  const among = keptQuery((db, all: Record<string, number>) => lists(db).where('trigram', 'in', Object.values(all)))
+  const between = keptQuery((db, {from, to}: {from: number; to: number}) =>
+    lists(db).where('trigram', '>=', from).where('trigram', '<=', to),
+  )
 
   /** Notes that a text is on a shelf. Call `write` before the transaction ends, or the text will not be found. */
   async function note(db: Writer, shelf: number, text: string): Promise<void> {
     const notes = noted.get(db) ?? {shelves: new Map<number, number[]>(), count: 0}
-    for (const trigram of trigramsOf(text)) {
+    for (const each of trigramsOf(text)) {
+      const trigram = base + each
       const known = notes.shelves.get(trigram)
       if (known) known.push(shelf)
       else notes.shelves.set(trigram, [shelf])
@@ -76,29 +84,41 @@ export function shelvesIn(table: string) {
     })
   }
 
+  /** The packed lists of each trigram of `part`, the rarest first; a text with it is on a shelf that all of them name. */
+  async function listsOf(db: Reader, part: string): Promise<Uint8Array[][]> {
+    const sought = soughtFor(part)
+    if ('from' in sought) return [packed(await between(db, {from: base + sought.from, to: base + sought.to}))]
+    const trigrams = sought.all.slice(0, mostTrigrams).map((each) => base + each)
+    const found = Map.groupBy(await among(db, Object.fromEntries(trigrams.entries())), ({trigram}) => trigram)
+    return trigrams.map((each) => packed(found.get(each) ?? [])).sort((a, b) => bytesOf(a) - bytesOf(b))
+  }
+
   /**
    * The shelves, in order, that may have a text containing `part`. Every such text is on one of them, but not every
    * shelf has one.
    */
   async function find(db: Reader, part: string): Promise<Shelves> {
-    const sought = soughtFor(part)
-    const asked = rows(db).select(['trigram', 'shelves'])
-    if ('from' in sought) {
-      const {from, to} = sought
-      return unpackShelves(packed(await asked.where('trigram', '>=', from).where('trigram', '<=', to).execute()))
-    }
-    const trigrams = sought.all.slice(0, mostTrigrams)
-    const all = await asked.where('trigram', 'in', trigrams).execute()
-    const found = Map.groupBy(all, ({trigram}) => trigram)
-    if (found.size < trigrams.length) return new Uint32Array()
-    const size = (some: typeof all) => some.reduce((sum, {shelves}) => sum + shelves.length, 0)
-    const [rarest = [], ...others] = [...found.values()].sort((a, b) => size(a) - size(b))
-    let left = unpackShelves(packed(rarest))
-    for (const some of others) if (left.length > fewShelves) left = bothOf(left, unpackShelves(packed(some)))
+    const [rarest = [], ...others] = await listsOf(db, part)
+    let left = unpackShelves(rarest)
+    for (const some of others) if (left.length > fewShelves) left = bothOf(left, unpackShelves(some))
     return left
   }
 
-  return {note, write, find}
+  /** The shelves that may have a text containing all of the parts. */
+  async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<Shelves> {
+    let left = await find(db, first)
+    for (const part of others) if (left.length > fewShelves) left = bothOf(left, await find(db, part))
+    return left
+  }
+
+  const clear = (db: Writer) =>
+    (db as unknown as Kysely<Record<string, TrigramTable>>)
+      .deleteFrom(table)
+      .where('trigram', '>=', base)
+      .where('trigram', '<', base + 2 ** 24)
+      .execute()
+
+  return {note, write, listsOf, find, findAll, clear}
 }
 
 /**
@@ -117,6 +137,8 @@ function alike<Row extends {shelves: Uint8Array}>(rows: readonly Row[], size: nu
 }
 
 const packed = (rows: readonly {shelves: Uint8Array}[]) => rows.map(({shelves}) => shelves)
+
+export const bytesOf = (lists: readonly Uint8Array[]): number => lists.reduce((sum, {length}) => sum + length, 0)
 
 function missingFrom(rows: readonly {shelves: Uint8Array}[], shelves: Shelves): Shelves {
   let missing = shelves

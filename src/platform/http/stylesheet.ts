@@ -23,6 +23,7 @@ export const own = [
   'notices',
   'forms',
   'calendar',
+  'search',
   'plain',
   'identity',
   'compliance',

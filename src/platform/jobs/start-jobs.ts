@@ -23,6 +23,7 @@ export const nightly = [
   'integrity.follow-members',
   'damrongtham.remind',
   'compliance.check-all',
+  'search.index',
   'backup.make',
 ]
 

@@ -29,6 +29,7 @@ export const registers: Slice = {
   name: 'registers',
   abilities,
   pages: {under: ['registers'], read: async () => (await import('./register.routes.ts')).registerRoutes},
+  search: {hears: ['Register'], sources: async () => (await import('./search.store.ts')).sources},
   records: {
     Register: {
       label: 'register.one',

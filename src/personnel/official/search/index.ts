@@ -1,5 +1,6 @@
 export {cellOf, countsOf, forgetCounts, isOf, sumOf} from './counts.store.ts'
 export {
+  columns,
   isFoundNow,
   type Kind,
   listOfficials,
@@ -9,5 +10,5 @@ export {
   type Place,
 } from './list.store.ts'
 export {listOfficialsOn, type OfficialThenRow, type ThenQuestion} from './list-on.store.ts'
-export {noteShelved, shelvesFor, writeShelves} from './shelf.store.ts'
-export {shelfOf} from './shelf.ts'
+export {noteShelved, shelvesFor, shelvesForAll, writeShelves} from './shelf.store.ts'
+export {lotsOf, shelfOf} from './shelf.ts'

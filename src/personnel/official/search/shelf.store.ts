@@ -8,9 +8,9 @@ type Shelved = Pick<OfficialTable, 'shelf' | 'searchText'>
  * `shelvesFor` finds the shelves with somebody whose searched text may contain a part; `writeShelves` must run at the
  * end of a transaction.
  */
-const {note, write: writeShelves, find: shelvesFor} = shelvesIn('officialTrigram')
+const {note, write: writeShelves, find: shelvesFor, findAll: shelvesForAll} = shelvesIn('officialTrigram')
 
-export {shelvesFor, writeShelves}
+export {shelvesFor, shelvesForAll, writeShelves}
 
 /**
  * Notes the officials that a transaction writes, so that the search finds them. `writeShelves` must follow. `before`

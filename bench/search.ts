@@ -1,0 +1,92 @@
+// Measures the search among a million findings and matters (or as many as are given) against its statements run
+// plainly, and a write with and without the index. On the embedded database.
+import {type CompiledQuery, DeduplicateJoinsPlugin, DefaultQueryExecutor} from 'kysely'
+import {searchTextOf} from '../src/damrongtham/matter/matter.actions.ts'
+import {insertMany} from '../src/platform/db/kept-insert.ts'
+import {askPlainly} from '../src/platform/db/kept-query.ts'
+import {newId} from '../src/platform/ids.ts'
+import {search} from '../src/platform/search/index.ts'
+import {wordsOf} from '../src/platform/search/search.ts'
+import {hitsOf} from '../src/platform/search/sources.ts'
+import {addDays} from '../src/platform/thai/day.ts'
+import {slices} from '../src/slices.ts'
+import {partsOn, serve} from '../test/support/app.ts'
+import {audited, finding} from '../test/support/findings.ts'
+import {searchFor, shelve} from '../test/support/search.ts'
+import {median, mediansOf, report} from './ratio.ts'
+
+const count = Number(process.argv[2] ?? 1_000_000)
+const closing: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => closing.push(close), is() {}} as unknown as Parameters<typeof audited>[0]
+const {parts, id, add, rowOf, auditor, governor, agency, address} = await audited(t)
+const {db, clock} = parts
+const model = await rowOf(await add())
+const titles = ['ถนนเข้าหมู่บ้านขาด', 'หนี้นอกระบบ', 'แนวเขตที่ดินทับซ้อน', 'กลิ่นจากฟาร์มหมู', 'ไฟฟ้าตกทุกเย็น']
+const dayOf = (nth: number) => addDays(clock.today(), -Math.floor(((count - nth) * 3650) / count))
+const titleOf = (nth: number) => `${titles[(nth >> 2) % titles.length]} ${nth}`
+
+function matterOf(nth: number) {
+  const text = {title: titleOf(nth), what: 'ผู้ร้องเล่าความเดือดร้อนและสิ่งที่ขอให้ช่วย'}
+  return {
+    ...{id: newId(), unitId: id('จังหวัดมุกดาหาร'), fiscalYear: 2570, number: nth, receivedOn: dayOf(nth), ...text},
+    ...{channel: '-', nature: 'complaint', urgent: 0, petitionerKind: 'person', replyWay: 'phone', mayShare: 0},
+    ...{state: 'closed', recordedAt: clock.now(), recordedByName: '-', version: 1, searchText: searchTextOf(text)},
+  }
+}
+const findingOf = (nth: number) => ({
+  ...model,
+  ...{id: newId(), engagementId: null, number: nth, title: titleOf(nth), issuedOn: dayOf(nth), state: 'closed'},
+})
+for (let from = 0; from < count; from += 10_000) {
+  const some = Array.from({length: Math.min(10_000, count - from)}, (_, at) => from + at)
+  await db.transaction().execute(async (db) => {
+    await insertMany(db, 'finding', some.filter((nth) => nth % 4 === 0).map(findingOf) as never)
+    await insertMany(db, 'matter', some.filter((nth) => nth % 4 > 0).map(matterOf) as never)
+  })
+}
+const began = performance.now()
+await shelve(parts)
+process.stdout.write(`${count} records were indexed in ${Math.round((performance.now() - began) / 1000)} s\n`)
+
+async function statementsOf(act: () => Promise<unknown>): Promise<CompiledQuery[]> {
+  const seen: CompiledQuery[] = []
+  const {executeQuery} = DefaultQueryExecutor.prototype
+  DefaultQueryExecutor.prototype.executeQuery = function (this: DefaultQueryExecutor, query) {
+    seen.push(query)
+    return executeQuery.call(this, query) as never
+  }
+  await act()
+  DefaultQueryExecutor.prototype.executeQuery = executeQuery
+  return seen
+}
+
+const year = {from: addDays(clock.today(), -2000), to: addDays(clock.today(), -1635)}
+const questions = [['ฟาร์ม'], ['นอกระบบ 4324'], [String(count - 4000)], ['ถน'], ['ทับซ้อน', year], ['ไม่มีคำนี้']] as const
+for (const [q, days] of questions) {
+  const question = {words: wordsOf(q), from: null, to: null, ...days, after: null, limit: 31, lang: 'th'} as const
+  const ask = async (on = parts) => {
+    for (const kind of ['findings', 'matters'] as const) await hitsOf(on, governor.caller.ability, kind, question)
+  }
+  // with a plugin, no statement is read at once past the executor
+  const statements = await statementsOf(() => ask({...parts, db: db.withPlugin(new DeduplicateJoinsPlugin())}))
+  const plainly = async () => {
+    for (const {sql, parameters} of statements) await askPlainly(db, sql, parameters)
+  }
+  const [own = 0, bare = 0, page = 0] = await mediansOf(ask, plainly, () => governor.client.get(searchFor(q)))
+  const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page of all kinds ${page.toFixed(1)} ms`
+  report({name: `${q} / its ${statements.length} statements`, ratio: own / bare, limit: 3, atLeast: false, detail})
+}
+
+const without = await serve(t, partsOn(db, {keys: parts.keys, slices: slices.filter((slice) => slice !== search)}))
+const writers = [auditor.client, without.as(auditor.cookie)].map((client) => ({client, taken: [] as number[]}))
+for (let round = 0; round < 300; round++)
+  for (const {client, taken} of round % 2 ? writers : writers.toReversed()) {
+    const start = performance.now()
+    const {status} = await client.post(`${address}/findings`, finding(agency))
+    if (status !== 303) throw new Error(`a finding was answered with ${status}`)
+    taken.push(performance.now() - start)
+  }
+const [indexed = 0, plain = 0] = writers.map(({taken}) => median(taken))
+const detail = `${indexed.toFixed(2)} and ${plain.toFixed(2)} ms`
+report({name: 'a new finding / without the search', ratio: indexed / plain, limit: 1.1, atLeast: false, detail})
+for (const close of closing.reverse()) await close()

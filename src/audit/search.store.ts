@@ -1,0 +1,60 @@
+// What the search finds of audits. An agency finds what it was told, and is led to its own pages.
+import {type SqlBool, sql} from 'kysely'
+import {can, canSome} from '../platform/access/ability.ts'
+import {visible} from '../platform/access/visible.ts'
+import type {Reader} from '../platform/db/database.ts'
+import {indexed} from '../platform/search/entry.store.ts'
+import {bangkokDay} from '../platform/thai/day.ts'
+import {agencyColumns, withAgency} from './agency.store.ts'
+import {agencyFindingAddress, noticeAddress} from './auditee/notice.ts'
+import {engagementAddress} from './engagement/engagement.ts'
+import {findingAddress, longParts} from './finding/finding.ts'
+
+const findings = indexed({
+  kind: 'findings',
+  part: 6,
+  table: 'finding',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('finding')
+      .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+      .leftJoin('unit as above', 'above.id', 'agency.parentId')
+      .select(['finding.id', 'finding.unitId', 'title', 'sourceLetter', 'issuedOn', 'recordedAt', ...longParts])
+      .select(agencyColumns),
+  follows: {Finding: 'finding.id', Unit: 'finding.agencyId'},
+  texts: (row) => [row.title, row.unitName, row.sourceLetter, ...longParts.map((part) => row[part])],
+  day: ({issuedOn, recordedAt}) => issuedOn ?? bangkokDay(recordedAt),
+  may: (ability) => canSome(ability, 'read', 'Finding'),
+  readable: (ability) => visible(ability, 'read', 'Finding', 'finding'),
+  show: (row, ability) => ({
+    href: (can(ability, 'inspect', 'Finding', row) ? findingAddress : agencyFindingAddress)(row.id),
+    title: row.title,
+    under: withAgency(row).agencyName,
+  }),
+})
+
+const engagements = indexed({
+  kind: 'engagements',
+  part: 7,
+  table: 'engagement',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('engagement')
+      .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+      .leftJoin('unit as above', 'above.id', 'agency.parentId')
+      .select(['engagement.id', 'engagement.unitId', 'title', 'fiscalYear', 'noticeLetter', 'notifiedOn', 'recordedAt'])
+      .select(agencyColumns),
+  follows: {Engagement: 'engagement.id', Unit: 'engagement.agencyId'},
+  texts: ({title, unitName, noticeLetter, fiscalYear}) => [title, unitName, noticeLetter, String(fiscalYear)],
+  day: ({notifiedOn, recordedAt}) => notifiedOn ?? bangkokDay(recordedAt),
+  may: (ability) => canSome(ability, 'read', 'Engagement') || canSome(ability, 'read', 'AuditNotice'),
+  readable: (ability) =>
+    sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or ${visible(ability, 'read', 'AuditNotice', 'engagement')})`,
+  show: (row, ability) => ({
+    href: (can(ability, 'read', 'Engagement', row) ? engagementAddress : noticeAddress)(row.id),
+    title: row.title,
+    under: `${withAgency(row).agencyName} · ${row.fiscalYear}`,
+  }),
+})
+
+export const sources = [findings, engagements]

@@ -1,0 +1,45 @@
+import test from 'ava'
+import {audited} from '../support/findings.ts'
+import {axe, tooWide} from './checks.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: async () => undefined})
+const title = 'น้ำมันเชื้อเพลิงขาดบัญชี'
+
+test.serial('a finding is found by half a word by who may read it, and not by who may not', async (t) => {
+  const {auditor, add, staff, agency} = await audited(t)
+  const address = await add({title})
+  await add({title: 'ครุภัณฑ์สูญหาย'})
+  const page = await house().holding(auditor.cookie)
+  await page.goto(auditor.client.url)
+  // the answer to the first words is held back until that to the last has come
+  const slow = page.waitForRequest(/\/search\?/)
+  await page.route(/\/search\?/, () => {}, {times: 1})
+  await page.keyboard.press('/')
+  await page.keyboard.insertText('สูญหา')
+  const dropped = await slow
+  await page.getByRole('searchbox').fill('เชื้อเพ')
+  const suggested = page.getByRole('search').getByRole('link', {name: title})
+  await suggested.waitFor()
+  t.is(await dropped.response(), null)
+  t.deepEqual(await axe(page, '.topbar'), [])
+  await page.keyboard.press('Escape')
+  t.false(await suggested.isVisible())
+  await page.keyboard.press('ArrowDown')
+  await page.keyboard.press('Enter')
+  await page.waitForURL(auditor.client.url + address)
+
+  const contact = await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency})
+  for (const [who, answer] of [
+    [auditor, title],
+    [contact, 'ไม่พบรายการที่ตรงกับคำค้น'],
+  ] as const) {
+    const phone = await house().holding(who.cookie, {viewport: {width: 375, height: 700}, scripts: 'aborted'})
+    await phone.goto(who.client.url)
+    await phone.getByRole('searchbox').fill('เชื้อเพ')
+    await phone.keyboard.press('Enter')
+    await phone.locator('main').getByText(answer).waitFor()
+    t.is(await phone.getByText(title).count(), who === auditor ? 1 : 0)
+    t.deepEqual([...(await tooWide(phone)), ...(await axe(phone))], [])
+  }
+})

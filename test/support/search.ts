@@ -1,0 +1,26 @@
+import {planJob, runJobs} from '../../src/platform/jobs/index.ts'
+import type {Parts} from '../../src/platform/slice.ts'
+import type {Client} from './app.ts'
+
+export const searchFor = (q: string, more: Record<string, string> = {}) =>
+  `/search?${new URLSearchParams({q, ...more})}`
+
+/** The addresses of all that a search finds, through all its pages. */
+export async function found(who: Client, q: string, more: Record<string, string> = {}): Promise<string[]> {
+  const hrefs: string[] = []
+  const follow = async (address: string): Promise<void> => {
+    const {groups, pager} = (await who.getJson(address)).json()
+    for (const {items, more} of groups)
+      if (more) await follow(more)
+      else hrefs.push(...items.map(({href}: {href: string}) => href))
+    if (pager.next) await follow(pager.next)
+  }
+  await follow(searchFor(q, more))
+  return hrefs
+}
+
+/** Does what the night does for the search. */
+export async function shelve(parts: Parts): Promise<void> {
+  await planJob(parts.db, {kind: 'search.index'})
+  await runJobs(parts)
+}
