@@ -21,6 +21,7 @@ import {judgedFinding} from './finding/judged/judged.ts'
 import {offeredFindings} from './finding/offer/offer.ts'
 import {readLedgerJob} from './ledger/ledger.ts'
 import {longTermMatter} from './long-term-plan/long-term-audit-plan.ts'
+import {auditDeadline} from './my-work/deadline.ts'
 import {planMatter} from './plan/annual-audit-plan.ts'
 import {judgedPlan} from './plan/plan-judged.ts'
 import {records} from './records.ts'
@@ -90,6 +91,7 @@ export const audit: Slice = {
     ledger: later(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
     population: later(async () => (await import('./paper/sample.actions.ts')).populationIntake),
   },
+  calendar: {deadline: auditDeadline, entries: later(async () => (await import('./calendar.ts')).auditEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   tasks: later(async () => (await import('./tiles.ts')).tasks),
   panels: later(async () => (await import('./panels.ts')).panels),

@@ -68,7 +68,7 @@ export const committee: Slice = {
   judged: [judgedCommittee, judgedMeeting, judgedResolution],
   panels: later(async () => (await import('./panels.ts')).panels),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
-  calendar: {entries: later(async () => (await import('./meeting/meeting.calendar.ts')).meetingEntries)},
+  calendar: {entries: later(async () => (await import('./calendar.ts')).committeeEntries)},
   listeners: (parts) => [
     {
       hears: [itemSubject, resolutionSubject, meetingSubject],

@@ -35,6 +35,7 @@ export const compliance: Slice = {
       shows: (ability, actor, slices) => worksHere(actor) && mayKnowResults(slices, ability),
     },
   ],
+  calendar: {entries: later(async () => (await import('./calendar.ts')).lawEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   jobs: {
     [checkJob]: later(async () => (await import('./jobs.ts')).checkChanged),

@@ -3,7 +3,7 @@ import {sql} from 'kysely'
 import type {Database, Reader} from '../platform/db/database.ts'
 import {byIndex, matches} from '../platform/db/dialect.ts'
 import type {Outcome} from '../platform/rules/rule.ts'
-import type {Day} from '../platform/thai/day.ts'
+import {addDays, type Day} from '../platform/thai/day.ts'
 import {byUrgency} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
 
@@ -78,6 +78,15 @@ export const comingResults = (db: Reader, visible: Expression<SqlBool>, until: D
     sql`${sql.ref('ruleResult.againOn')}, ${sql.ref('ruleResult.id')}`,
     limit,
   )
+
+/** The rules and days of such results, each once. */
+export async function comingDays(db: Reader, visible: Expression<SqlBool>, until: Day) {
+  const query = sql<{ruleId: string; day: Day | null}>`select distinct rule_result.rule_id,
+      case when rule_result.outcome = 'due' then rule_result.due_on else rule_result.next_on end as day
+    from rule_result${sql.raw(byIndex(db, 'rule_result_again'))}
+    where rule_result.again_on <= ${addDays(until, 1)} and rule_result.outcome in ('due', 'met') and ${visible}`
+  return (await query.execute(db as Kysely<Database>)).rows
+}
 
 const after = ({urgency, since, id}: Place) => sql<SqlBool>`(${sql.ref('ruleResult.urgency')} > ${urgency}
   or (${sql.ref('ruleResult.urgency')} = ${urgency} and (${sql.ref('ruleResult.since')} < ${since}

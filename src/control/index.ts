@@ -1,6 +1,7 @@
 // Internal control and risk management: what agencies assess, auditors review and the governor certifies.
 import {dutySubject} from '../duties/index.ts'
 import {canSome} from '../platform/access/ability.ts'
+import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {abilities} from './abilities.ts'
@@ -27,6 +28,7 @@ export const control: Slice = {
   ],
   records: {...reports.record, ...reviews.record, ...assessments.record, ...plans.record},
   judged: [judgedReport, judgedPlan],
+  calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./my-work.ts')).tasks),
   panels: async (parts, caller, of, lang) =>
     of.subject === dutySubject ? (await import('./overview.page.ts')).yearPanels(parts, caller, of, lang) : [],

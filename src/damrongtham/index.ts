@@ -1,5 +1,6 @@
 // The Damrongtham centre: the public's matters, sent on and answered in time.
 import {canSome} from '../platform/access/ability.ts'
+import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {counter} from './counter/counter.ts'
@@ -61,6 +62,7 @@ export const damrongtham: Slice = {
   live: {'complaint-times': later(async () => (await import('./report/live.ts')).complaintTimes)},
   ties: handedOverTies,
   abilities: handedOverAbilities,
+  calendar: {deadline: plainDeadline},
   tiles: link.linkTiles,
   tasks: async (...asked) =>
     (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),

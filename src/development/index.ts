@@ -1,5 +1,6 @@
 // Personnel development: needs, plans, courses, and the lists for royal decorations.
 import {canSome} from '../platform/access/ability.ts'
+import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {courses, participants} from './course/course.ts'
@@ -21,6 +22,7 @@ export const development: Slice = {
     },
     decorationsNav,
   ],
+  calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./tasks.ts')).developmentTasks),
   panels: async (parts, caller, of, lang) =>
     ['Duty', 'AppraisalResult'].includes(of.subject)

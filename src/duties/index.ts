@@ -1,6 +1,7 @@
 // The office's standing duties: one pattern for the items of a year, with ethics, openness and PMQA built on it.
 
 import {canSome} from '../platform/access/ability.ts'
+import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {dutyRecords} from './duty.store.ts'
@@ -50,6 +51,12 @@ export const duties: Slice = {
     ...openness.records,
   },
   door: openness.door,
+  calendar: {
+    deadline: (task) =>
+      task.label.key === 'dutyItem.task'
+        ? {label: {key: 'calendar.duty', values: {...task.about.values, code: task.label.values?.code ?? ''}}}
+        : plainDeadline(task),
+  },
   tiles: later(async () => (await import('./my-work.ts')).laggingTiles),
   tasks: async (...asked) =>
     (await Promise.all([itemTasks(...asked), adviceTasks(...asked), openness.tasks(...asked)])).flat(),

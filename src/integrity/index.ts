@@ -68,6 +68,10 @@ export const integrity: Slice = {
       shows: (ability, actor) => actor.kind === 'account' && mayCount(ability) && !hasLists(ability),
     },
   ],
+  // nothing of a docket, not even a nameless day
+  calendar: {
+    deadline: ({label}) => (label.key.startsWith('postChange.') ? {label: {key: 'calendar.task'}, href: '/'} : null),
+  },
   tiles: tilesOf(
     admissionTiles,
     ownTiles,

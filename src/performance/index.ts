@@ -43,6 +43,7 @@ export const performance: Slice = {
   tables: {agreement: later(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
   judged: [judgedAgreement, judgedAppraisal],
   offers: {Agreement: offeredAgreements},
+  calendar: {entries: later(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   jobs: {
     [makeFormsJob]: later(async () => (await import('./appraisal/forms.actions.ts')).makeForms),

@@ -1,4 +1,5 @@
 import {type Ability, canSome} from '../platform/access/ability.ts'
+import {plainDeadline} from '../platform/calendar/index.ts'
 import {unlessCopiesHeld} from '../platform/disposal/held.store.ts'
 import {exportJob} from '../platform/exports/index.ts'
 import {later} from '../platform/later.ts'
@@ -154,6 +155,7 @@ export const personnel: Slice = {
   },
   offers: {Order: offeredOrders},
   demo: async (parts) => (await import('./demo.ts')).demo(parts),
+  calendar: {deadline: plainDeadline},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   tasks: later(async () => (await import('./liaison/my-work.ts')).letterTasks),
   agencyOf,

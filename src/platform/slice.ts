@@ -6,7 +6,7 @@ import type {Logger} from 'pino'
 import type {Ability, DefineAbilities} from './access/ability.ts'
 import type {Actor, Grant} from './access/actor.ts'
 import type {Programs} from './api/programs.ts'
-import type {CalendarEntry, Days} from './calendar/entry.ts'
+import type {CalendarSource} from './calendar/entry.ts'
 import type {Config} from './config.ts'
 import type {Reader} from './db/database.ts'
 import type {PaperKind} from './decision/paper.ts'
@@ -207,11 +207,7 @@ export type Slice = {
   nav?: NavEntry[]
   tiles?(parts: Parts, caller: Caller): Promise<Tile[]>
   tasks?(parts: Parts, caller: Caller): Promise<Task[]>
-  /** Its tasks with a day stand in calendars only as `deadline` words them: without names, and not at all for null. */
-  calendar?: {
-    deadline?(task: Task): {label: Message; href?: string} | null
-    entries?(parts: Parts, caller: Caller, days: Days): Promise<CalendarEntry[]>
-  }
+  calendar?: CalendarSource
   /** The name of the agency where the caller works; null for the people of the provincial office. */
   agencyOf?(parts: Parts, caller: Caller): Promise<string | null>
   jobs?: Record<string, JobRunner>

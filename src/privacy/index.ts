@@ -1,5 +1,6 @@
 // Personal data: what is kept and why, for how long, requests of those concerned, and breaches.
 import {canSome} from '../platform/access/ability.ts'
+import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {activities} from './activity/activity.store.ts'
@@ -25,6 +26,7 @@ export const privacy: Slice = {
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...activities.record, ...requests.record, ...breaches.record},
   judged: [judgedRequest, judgedBreach],
+  calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./my-work.ts')).privacyTasks),
   panels: async (_parts, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownWays(id)}] : [],

@@ -5,6 +5,7 @@ import {lockRow} from '../../platform/db/dialect.ts'
 import {addDays, addMonths, type Day} from '../../platform/thai/day.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {withEvents} from '../../platform/with-events.ts'
+import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {EngagementMemberTable} from '../engagement/tables.ts'
 import type {Span} from './working-time.ts'
 
@@ -59,6 +60,25 @@ export async function visibleSlot(db: Reader, ability: Ability, id: string): Pro
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .executeTakeFirst()
   return row && named(row)
+}
+
+/** An auditor's own slots, also of engagements that were cancelled. */
+export async function ownSlots(db: Reader, ability: Ability, officialId: string, days: {from: Day; to: Day}) {
+  const rows = await db
+    .selectFrom('engagementSlot')
+    .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('engagementSlot')
+    .select(['engagement.kind', 'engagement.state', 'engagement.fiscalYear', 'engagement.notifiedOn'])
+    .select('engagement.version as engagementVersion')
+    .select(agencyColumns)
+    .where('engagementSlot.officialId', '=', officialId)
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where('engagementSlot.fromDay', '<=', days.to)
+    .where('engagementSlot.toDay', '>=', days.from)
+    .execute()
+  return rows.map(withAgency)
 }
 
 /** Locks the auditor. Otherwise two people who plan at the same time would both find him free. */

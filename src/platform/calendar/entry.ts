@@ -1,6 +1,8 @@
 // What departments put into calendars. Strangers' servers read it: it names no person, and no subject that is secret.
 import type {Message} from '../refusal.ts'
+import type {Parts, Task} from '../slice.ts'
 import type {Day} from '../thai/day.ts'
+import type {Caller} from '../work.ts'
 
 /** Both days inclusive. */
 export type Days = {from: Day; to: Day}
@@ -22,3 +24,13 @@ export type CalendarEntry = {
   /** Grows with each change. Where the record has no such number, the feed counts its own changes. */
   sequence?: number
 }
+
+export type CalendarSource = {
+  /** Words for one of the slice's tasks that has a day. Without this, or for null, the task stands in no calendar. */
+  deadline?(task: Task): {label: Message; href?: string} | null
+  /** Those outside the days are dropped afterwards. */
+  entries?(parts: Parts, caller: Caller, days: Days): Promise<CalendarEntry[]>
+}
+
+/** A task under its own label, unless something is filled into that. */
+export const plainDeadline = ({label}: Task) => ({label: label.values ? {key: 'calendar.task'} : label})

@@ -21,11 +21,12 @@ type Writing = {lang: Lang; site: string | null; now: string}
 
 function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventData {
   const t = translator(lang)
-  // the format allows no control characters but line ends, and some readers end a line at U+2028
+  // the format allows no control characters but line ends, and some readers obey U+2028 or END: even within a text
   const say = ({key, values}: Message) =>
     t(key, values)
       .replace(/\r\n?|[\u2028\u2029]/g, '\n')
       .replace(/[^\P{Cc}\n]/gu, ' ')
+      .replace(/(BEGIN|END):/gi, '$1 :')
   const {day, lastDay = day, startsAt, status = 'confirmed'} = entry
   const start = new Date(startsAt ? `${day}T${startsAt}:00+07:00` : day)
   const url = site === null ? null : site + entry.href

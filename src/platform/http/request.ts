@@ -68,7 +68,7 @@ export function senderOf(config: Pick<Config, 'trustedProxies'>, socket: string,
 const plain = (address: string) => address.trim().replace(/^::ffff:/, '')
 
 /** The path for the log: an address that is itself a secret shows only its kind. */
-export const loggedPath = (path: string): string => path.replace(/^\/(links|calendar)\/.+/, '/$1/...')
+export const loggedPath = (path: string): string => path.replace(/^\/(links|calendar)\/.+/i, '/$1/...')
 
 /** One log line per request, without query, body, names or tokens. */
 export function logged(parts: Pick<Parts, 'log'>): Middleware<State> {

@@ -30,5 +30,5 @@ export async function madeLinkPage(ctx: Ctx, parts: Parts, {id, made}: {id: stri
   }
 }
 
-const publicAddress = (ctx: Ctx, {config}: Parts): string =>
+export const publicAddress = (ctx: Ctx, {config}: Parts): string =>
   config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`

@@ -28,6 +28,7 @@ export const ownActivities = {
   accounts: {
     account: himself,
     account_link: never,
+    calendar_feed: never,
     role_grant: himself,
     session: himself,
     api_token: never,

@@ -1,0 +1,26 @@
+import {canSome} from '../../platform/access/ability.ts'
+import type {CalendarEntry, Days} from '../../platform/calendar/index.ts'
+import type {Parts} from '../../platform/slice.ts'
+import type {Caller} from '../../platform/work.ts'
+import {appraisalsAddress} from '../round/round.ts'
+import {appraisalSubject, assessmentsAddress, reviewsAddress, shareSubject} from './appraisal.ts'
+import {formsWaiting, toAgree, toAssessOneself, toScore, type Waiting} from './tasks.store.ts'
+
+/** The next day of each step of an appraisal that is the reader's to take. */
+export async function appraisalEntries({db}: Parts, {ability, actor}: Caller, {to}: Days): Promise<CalendarEntry[]> {
+  const [assesses, assessed] = ['assess', 'self-assess'].map((action) => canSome(ability, action, shareSubject))
+  const step = async (name: string, href: string, waiting?: Promise<Waiting> | false): Promise<CalendarEntry[]> => {
+    const day = waiting && (await waiting).dueOn
+    const key = `appraisal-${name}-${actor.accountId}`
+    return day ? [{key, kind: 'deadline', label: {key: `appraisal.tile.${name}`}, href, day}] : []
+  }
+  const steps = await Promise.all([
+    step('agree', assessmentsAddress, assesses && toAgree(db, ability, 'assess')),
+    step('score', assessmentsAddress, assesses && toScore(db, ability, to)),
+    step('review', reviewsAddress, canSome(ability, 'review', appraisalSubject) && formsWaiting(db, ability, 'review')),
+    step('write', appraisalsAddress, assessed && toAgree(db, ability, 'write')),
+    step('self', appraisalsAddress, assessed && toAssessOneself(db, ability, to)),
+    step('acknowledge', appraisalsAddress, assessed && formsWaiting(db, ability, 'acknowledge')),
+  ])
+  return steps.flat()
+}

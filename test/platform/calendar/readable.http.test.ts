@@ -1,0 +1,42 @@
+import test from 'ava'
+import {serve} from '../../support/app.ts'
+import {feedOf, fetched} from '../../support/calendars.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+
+test('every feed of the example leads only to what its owner may read, and names no person and nothing secret', async (t) => {
+  const parts = await seeded(t, exampleProvince)
+  const {db} = parts
+  const nobody = await serve(t, parts)
+  const accounts = await db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()
+  const unannounced = db.selectFrom('engagement').select(['id', 'title']).where('notifiedOn', 'is', null)
+  const secrets = [
+    ...(await db.selectFrom('official').selectAll().execute()).map((it) => `${it.firstName} ${it.surname}`),
+    ...(await db.selectFrom('docket').select(['id', 'reference']).execute()).flatMap(Object.values),
+    ...(await unannounced.execute()).flatMap(Object.values),
+    ...(await db.selectFrom('agendaItem').select('title').where('secrecy', '<>', 'open').execute()).map(
+      (it) => it.title,
+    ),
+    '/integrity',
+  ]
+  const meetings = await db.selectFrom('meeting').select('id').where('heldOn', '>=', '2026-11-01').execute()
+  const [wrong, kinds] = [[] as string[], new Set<string>()]
+  for (const {accountName} of accounts) {
+    const own = await signedIn(parts, nobody, accountName)
+    const {entries, text} = await fetched(t, own, await feedOf(own))
+    const opens = async (path: string) => [200, 303].includes((await own.getJson(path)).status)
+    const found = secrets.filter((secret) => text.includes(secret))
+    for (const url of new Set(entries.map((entry) => entry.url)))
+      if (!(await opens(url.slice(own.url.length)))) found.push(url)
+    for (const {id} of meetings) if (text.includes(id) !== (await opens(`/meetings/${id}`))) found.push(`meeting ${id}`)
+    wrong.push(...found.map((what) => `${accountName}: ${what}`))
+    t.is(new Set(entries.map(({uid}) => uid)).size, entries.length)
+    for (const {uid} of entries) kinds.add(uid.split('-')[0] ?? '')
+  }
+  t.deepEqual(wrong, [])
+  t.deepEqual(
+    ['meeting', 'slot', 'task', 'law', 'appraisal'].filter((kind) => !kinds.has(kind)),
+    [],
+    'there was something to compare',
+  )
+})
