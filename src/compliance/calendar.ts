@@ -21,6 +21,7 @@ export async function lawEntries(parts: Parts, {actor, ability}: Caller, days: D
     if (!rule || day === null) return []
     const href = addressOf(addresses.results, [['rule', ruleId]])
     const key = `law-${ruleId.replaceAll('/', '-')}-${day}`
-    return [{key, kind: 'deadline', label: {key: 'calendar.law', values: {...rule.title}}, href, day}]
+    const titled = (title: string) => ({key: 'calendar.law', values: {title}})
+    return [{key, kind: 'deadline', label: titled(rule.title.th), english: titled(rule.title.en), href, day}]
   })
 }

@@ -215,9 +215,7 @@ export type Slice = {
   listeners?: Listener[] | ((parts: Parts) => Listener[])
   records?: Record<string, RecordKind>
   judged?: JudgedSubject[]
-  /**
-   * The numbers of a rule, the office's own where it set some, for a lower slice's page. @throws Error: no such rule
-   */
+  /** A rule's numbers, the office's own where it set some, for a lower slice's page. @throws Error: no such rule */
   lawNumbers?(parts: {db: Reader; slices: Slice[]}, rule: string): Promise<LawNumbers>
   /** Papers that are submitted for a decision, by their matter: `annual-audit-plan`. */
   papers?: Record<string, () => Promise<PaperKind>>

@@ -12,6 +12,8 @@ export type CalendarEntry = {
   key: string
   kind: 'meeting' | 'audit' | 'deadline'
   label: Message
+  /** In place of `label`, where what is filled into it has two languages. */
+  english?: Message
   note?: Message
   place?: Message
   href: string

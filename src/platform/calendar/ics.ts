@@ -30,7 +30,7 @@ function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventDat
   const {day, lastDay = day, startsAt, status = 'confirmed'} = entry
   const start = new Date(startsAt ? `${day}T${startsAt}:00+07:00` : day)
   const url = site === null ? null : site + entry.href
-  const title = say(entry.label)
+  const title = say((lang === 'en' && entry.english) || entry.label)
   return {
     id: `${entry.key}@mukda`,
     sequence: entry.sequence ?? 0,
