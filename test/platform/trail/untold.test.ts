@@ -28,6 +28,7 @@ const untold: Reasons = {
   'is copied from the list of the year, whose source is told':
     'duty.listHash duty.more dutyItem.kind dutyItem.listed dutyItem.page dutyItem.yearsBack',
   'is told by his name': 'dutyItem.ownerId',
+  'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page',
   'is for who asked and who answered': 'ethicsQuestion.*',
   'is told when the change to the agreement is drafted': 'indicator.targets',
