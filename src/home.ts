@@ -8,6 +8,7 @@ import {show, wordsFor} from './platform/http/page.ts'
 import type {Lang, Translate} from './platform/messages/index.ts'
 import {readSetting} from './platform/settings/index.ts'
 import type {NavEntry, Parts, Slice, Task, Tile} from './platform/slice.ts'
+import {waits} from './platform/tiles.ts'
 
 export const home: Slice = {
   name: 'home',
@@ -85,7 +86,7 @@ type Home = {
 
 /** First what waits for the reader, then the numbers, then links: tiles without a number. */
 export function homePage({tiles, tasks, incomplete, office, roles, entries, name, today, lang}: Home, t: Translate) {
-  const awaiting = tiles.filter(({tone, count}) => (tone === 'due' || tone === 'breached') && count !== 0)
+  const awaiting = tiles.filter(waits)
   const counted = tiles.filter((tile) => !awaiting.includes(tile) && tile.count !== null)
   const ways = tiles.filter((tile) => !awaiting.includes(tile) && tile.count === null)
   const words = ({label}: Tile) => t(label.key, label.values)

@@ -21,6 +21,7 @@ import {identity} from './platform/identity/index.ts'
 import {jobs} from './platform/jobs/index.ts'
 import {mail} from './platform/mail/index.ts'
 import {mandates} from './platform/mandate/index.ts'
+import {notice} from './platform/notice/index.ts'
 import {registers} from './platform/register/index.ts'
 import {search} from './platform/search/index.ts'
 import {settings} from './platform/settings/index.ts'
@@ -50,6 +51,7 @@ export const slices: Slice[] = [
   settings,
   trail,
   health,
+  notice,
   backup,
   api,
   calendar,

@@ -1,3 +1,6 @@
+import type {Slice} from '../platform/slice.ts'
+import {agencyTasks} from './auditee/tasks.ts'
+import {tasks as auditorTasks} from './my-work/my-work.ts'
 import {tilesOf} from '../platform/tiles.ts'
 import {followUpTiles} from './finding/board/board.tiles.ts'
 import {findingTiles} from './finding/urgent/urgent.tiles.ts'
@@ -8,4 +11,5 @@ import {scheduleTiles} from './schedule/schedule.tiles.ts'
 export const tiles = tilesOf(findingTiles, followUpTiles, reviewTiles, scheduleTiles)
 
 // loaded together with the tiles, so that their queries go out as one
-export {tasks} from './my-work/my-work.ts'
+export const tasks: NonNullable<Slice['tasks']> = async (...asked) =>
+  (await Promise.all([auditorTasks(...asked), agencyTasks(...asked)])).flat()

@@ -36,6 +36,7 @@ const task = (
   about: {key: `control.name.${name}`, values},
   href,
   dueOn,
+  ...(what === 'returned' && {notice: 'returned' as const}),
 })
 
 async function ofAgencies({db}: Parts, {ability}: Caller): Promise<Task[]> {

@@ -63,6 +63,7 @@ export const damrongtham: Slice = {
   ties: handedOverTies,
   abilities: handedOverAbilities,
   calendar: {deadline: plainDeadline},
+  discreet: true,
   tiles: link.linkTiles,
   tasks: async (...asked) =>
     (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),

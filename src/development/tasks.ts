@@ -20,6 +20,7 @@ export async function developmentTasks({db, clock}: Parts, {ability, actor}: Cal
       about: {key: 'individualPlan.about', values: {name: fullName(plan), year: plan.fiscalYear}},
       href: planAddress(plan.id),
       dueOn: plan.state === 'agreed' ? (plan.dueOn as string | null) : null,
+      ...(plan.state !== 'agreed' && {notice: 'decide' as const}),
     })),
     ...courses.map(({id, title, endsOn}) => ({
       label: {key: 'course.way.results'},

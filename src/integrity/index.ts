@@ -72,6 +72,7 @@ export const integrity: Slice = {
   calendar: {
     deadline: ({label}) => (label.key.startsWith('postChange.') ? {label: {key: 'calendar.task'}, href: '/'} : null),
   },
+  discreet: true,
   tiles: tilesOf(
     admissionTiles,
     ownTiles,

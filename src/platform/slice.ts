@@ -19,6 +19,7 @@ import type {Router} from './http/router.ts'
 import type {JobRunner} from './jobs/job.ts'
 import type {LivePage} from './live-page.ts'
 import type {Lang} from './messages/index.ts'
+import type {Noticed} from './notice/notice.ts'
 import type {Message} from './refusal.ts'
 import type {JudgedRecord, JudgedSubject} from './rules/judged.ts'
 import type {Certainty, Parameters} from './rules/rule.ts'
@@ -70,7 +71,7 @@ export type NavEntry = {
 }
 
 /** A tile of the first page: something that waits for the reader, or a number to begin the day with. */
-export type Tile = {
+export type Tile = Noticed & {
   label: Message
   count: number | null
   href: string
@@ -80,7 +81,7 @@ export type Tile = {
 }
 
 /** Something that is the reader's own to do. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
-export type Task = {label: Message; about: Message; href: string; dueOn: Day | null; cameOn?: Day}
+export type Task = Noticed & {label: Message; about: Message; href: string; dueOn: Day | null; cameOn?: Day}
 
 /**
  * A kind of record, by its subject's name in abilities. Whoever may read a record may read its events and files.
@@ -208,6 +209,8 @@ export type Slice = {
   tiles?(parts: Parts, caller: Caller): Promise<Tile[]>
   tasks?(parts: Parts, caller: Caller): Promise<Task[]>
   calendar?: CalendarSource
+  /** Notices say of all its tiles and tasks only that something waits. */
+  discreet?: true
   /** The name of the agency where the caller works; null for the people of the provincial office. */
   agencyOf?(parts: Parts, caller: Caller): Promise<string | null>
   jobs?: Record<string, JobRunner>

@@ -8,3 +8,6 @@ export const tilesOf =
   (...all: Tiles[]): Tiles =>
   async (...asked) =>
     (await Promise.all(all.map((tiles) => tiles(...asked)))).flat()
+
+/** Whether a tile is something to do, rather than a number or a link. */
+export const waits = ({tone, count}: Tile): boolean => (tone === 'due' || tone === 'breached') && count !== 0

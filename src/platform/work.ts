@@ -157,6 +157,9 @@ export const housekeeping = new Set([
   'mail_piece',
   // requests; what is taken out of it, and how far it reaches, is in the trail
   'traffic_line',
+  // what people have been told, and changes of which nobody has been told yet
+  'notice_told',
+  'notice_change',
   'session',
   'sign_in_failure',
   'session_mark',

@@ -68,6 +68,7 @@ async function notes(me: Me): Promise<Task[]> {
       href: `${paperAddress({engagementId, id: paperId})}#note-${id}`,
       dueOn: null,
       cameOn: bangkokDay(answeredAt ?? notedAt),
+      ...(answeredAt === null && {notice: 'returned'}),
     }
   })
 }
@@ -98,6 +99,7 @@ async function editions(me: Me): Promise<Task[]> {
     href: editionAddress(id),
     dueOn: null,
     cameOn: proposedOn,
+    notice: 'decide',
   }))
 }
 
@@ -127,6 +129,7 @@ async function torts(me: Me): Promise<Task[]> {
       about: say('tortNext', {next: tort.next ?? 'closing'}),
       href: tortAddress(tort.id),
       dueOn: due?.on ?? null,
+      secret: true,
     }
   })
 }

@@ -1,4 +1,5 @@
-// Tiles for reviewers: the programmes and working papers that wait for their review, by engagement.
+// Tiles for reviewers: the programmes and working papers that wait for their review, by engagement; and a
+// returned programme, for whoever submitted it.
 import {canSome} from '../../platform/access/ability.ts'
 import type {Parts, Tile} from '../../platform/slice.ts'
 import type {Caller} from '../../platform/work.ts'
@@ -14,19 +15,28 @@ export async function reviewTiles({db}: Parts, {actor, ability}: Caller): Promis
   const programmes = signed.filter(
     (each) => programmeState(each) === 'submitted' && !preparersOf(each).includes(accountId),
   )
+  const returned = signed.filter(
+    (each) =>
+      programmeState(each) === 'returned' &&
+      each.signOffs.findLast(({role}) => role === 'preparer')?.accountId === accountId,
+  )
+  const programmeTile = ({id, title}: (typeof signed)[number], what: string, notice: 'decide' | 'returned'): Tile => ({
+    label: {key: `programme.tile.${what}`, values: {title}},
+    count: null,
+    href: programmeAddress(id),
+    tone: 'due',
+    notice,
+  })
   const papers = prepared.filter((paper) => !handsOf(paper).includes(accountId))
   return [
-    ...programmes.map(({id, title}) => ({
-      label: {key: 'programme.tile.review', values: {title}},
-      count: null,
-      href: programmeAddress(id),
-      tone: 'due' as const,
-    })),
+    ...programmes.map((each) => programmeTile(each, 'review', 'decide')),
+    ...returned.map((each) => programmeTile(each, 'returned', 'returned')),
     ...[...Map.groupBy(papers, ({engagementId}) => engagementId)].map(([id, some]) => ({
       label: {key: 'paper.tile.review', values: {title: some[0]?.title ?? ''}},
       count: some.length,
       href: `${papersAddress(id)}?state=prepared`,
       tone: 'due' as const,
+      notice: 'decide' as const,
     })),
   ]
 }

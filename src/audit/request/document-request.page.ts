@@ -1,9 +1,11 @@
+import {lineAddress} from '../../platform/notice/notice.ts'
 import type {ShownFile} from '../../platform/files/index.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import {agencyRequestAddress} from '../auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementAddress, engagementsAddress} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
@@ -52,6 +54,7 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
       withdrawnReason: row.withdrawnReason,
       files: files.get(row.id) ?? [],
       delivery: open && may.ask ? `${address}/${row.id}/delivery` : null,
+      line: open && may.ask ? lineAddress('request', agencyRequestAddress(row.id), row.dueOn) : null,
       withdrawal: open && may.ask ? `${address}/${row.id}/withdrawal` : null,
     }
   })

@@ -1,3 +1,4 @@
+import {lineAddress} from '../../platform/notice/notice.ts'
 import type {Panel} from '../../platform/slice.ts'
 import type {TimelineEvent} from '../../platform/trail/timeline.ts'
 import {agendaOf} from '../agenda/agenda.page.ts'
@@ -57,7 +58,7 @@ export function meetingPage({file, minutes, unconfirmed, out, panels, history}: 
         ? mainAction(row.state, address, row.id, t)
         : null,
     begin: begins ? press({action: minutesAddress(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
-    menu: menuOf(row.state, address, keeps, row.state === 'ended' && minutes?.state !== 'confirmed', t),
+    menu: menuOf(row, address, keeps, row.state === 'ended' && minutes?.state !== 'confirmed', t),
     now: row.state === 'open' ? nowOf(file, reader) : null,
     reply: own?.counts && asked ? replyOf(own, replies, address, t) : null,
     changes: changes.map((change) => ({
@@ -125,7 +126,7 @@ function mainAction(state: string, address: string, id: string, t: MeetingReader
   return null
 }
 
-function menuOf(state: string, address: string, keeps: boolean, corrects: boolean, t: MeetingReader['t']) {
+function menuOf({state, heldOn}: MeetingFile['row'], address: string, keeps: boolean, corrects: boolean, t: MeetingReader['t']) {
   const entry = (label: string, href: string, icon: string) => ({label: t(label), href, icon})
   return [
     ...(keeps && state !== 'cancelled' ? [entry('meeting.printInvitation', `${address}/invitation`, 'printer')] : []),
@@ -134,6 +135,7 @@ function menuOf(state: string, address: string, keeps: boolean, corrects: boolea
     ...(keeps && state === 'draft' ? [entry('meeting.edit.title', `${address}/edit`, 'pencil')] : []),
     ...(keeps && state === 'ended' ? [entry('room.look', `${address}/room`, 'people')] : []),
     ...(keeps && corrects ? [entry('correction.record.title', `${address}/record`, 'pencil')] : []),
+    ...(keeps && state === 'called' ? [entry('notice.line.other', lineAddress('meeting', address, heldOn), 'link')] : []),
     ...(keeps && state === 'called' ? [entry('meeting.postpone.title', `${address}/postponement`, 'calendar')] : []),
     ...(keeps && (state === 'draft' || state === 'called')
       ? [entry('meeting.cancel.title', `${address}/cancellation`, 'close')]

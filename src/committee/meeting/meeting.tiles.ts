@@ -38,7 +38,7 @@ export const meetingTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ab
       count: null,
       href: `${meetingAddress(row.id)}${asks ? '#reply' : ''}`,
       tone: asks ? ('due' as const) : ('neutral' as const),
-      ...(asks ? {} : {icon: 'calendar'}),
+      ...(asks ? {notice: 'meeting' as const, dueOn: row.heldOn} : {icon: 'calendar'}),
     })
   }
   return tiles

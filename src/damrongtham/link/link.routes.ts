@@ -5,6 +5,7 @@ import {filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {panelsOf} from '../../platform/panels.ts'
+import {lineAddress} from '../../platform/notice/notice.ts'
 import {notFound} from '../../platform/refusal.ts'
 import {recordSeen} from '../../platform/seen.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
@@ -81,6 +82,7 @@ async function showLink(ctx: Ctx, parts: Parts): Promise<void> {
     notice: noticeOf(link, entries, returned, reader),
     next: ways.filter(({next}) => next),
     otherWays: ways.filter(({next}) => !next),
+    line: isInside && link.state === 'sent' ? lineAddress('something', '/', link.dueOn) : null,
     text: {facts: letterFacts(link, origin, t), what: link.what, print: `${linkAddress(id)}/print`},
     informant: identity && informantParts.flatMap((at) => fact(t(`link.of.${at}`), identity[at])),
     entries: entries.map((entry) => entryLine(entry, files, t)),

@@ -26,6 +26,7 @@ export const giftTasks: NonNullable<Slice['tasks']> = async (parts, {ability, ac
         // the regulation wants it done at once
         dueOn: null,
         cameOn: gift.decidedOn ?? gift.sentUpOn ?? gift.reportedOn,
+        ...(key === 'decide' && {notice: key}),
       })
     if (gift.state === 'decided' && may('report')) add(gift.ruling ?? '')
     if (gift.state === 'reported' && may('decide')) add('decide')

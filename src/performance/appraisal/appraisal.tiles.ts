@@ -14,6 +14,7 @@ export const appraisalTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {
     count,
     href,
     tone: dueOn !== null && dueOn < today ? 'breached' : 'due',
+    dueOn,
   })
   const assesses = canSome(ability, 'assess', shareSubject)
   const assessed = canSome(ability, 'self-assess', shareSubject)

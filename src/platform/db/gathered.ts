@@ -117,7 +117,7 @@ const ordered = ({query, sql}: CompiledQuery): string =>
 
 let tables: Map<string, string[]> | undefined
 
-function columnsOfTable(name: string): string[] | null {
+export function columnsOfTable(name: string): string[] | null {
   tables ??= new Map(
     readFileSync(new URL('../../../migrations/tables.txt', import.meta.url), 'utf8')
       .split('\n')

@@ -1,4 +1,5 @@
 // A paper's page: what is proposed, its route, and the form for whoever has to sign it now.
+import {lineAddress} from '../notice/notice.ts'
 import type {Note} from '../documents/index.ts'
 import {type FieldDefinition, formModel} from '../http/form.ts'
 import type {Given} from '../http/form-route.ts'
@@ -194,6 +195,8 @@ export function decisionPage(read: Read, today: Day, t: Translate) {
     },
     // keeps what was typed in a form that is no longer shown
     typed: given.refused && !sign ? (typedIn(given.values) ?? null) : null,
+    // to the list: the address of a paper may be a secret
+    line: may.recall || may.record ? lineAddress('paper', decisionsAddress) : null,
     recall: may.recall ? `${address}/recall` : null,
     record: may.record ? `${address}/paper` : null,
     print: decision.readable ? `${address}/print` : null,

@@ -31,7 +31,7 @@ async function showList(ctx: Ctx, parts: Parts, name: ListName): Promise<void> {
     rows.map(({id}) => id),
   )
   const asked = askedIn[name]
-  const counted = asked ? await countWaiting(parts.db, caller.ability, asked) : null
+  const counted = asked ? Number((await countWaiting(parts.db, caller.ability, asked)).count) : null
   const kinds = await paperKinds(parts.slices)
   const model = inboxPage({name, rows, read, kinds, after, counted}, caller, wordsFor(ctx))
   show(ctx, parts, 'decision/paper/index', model)

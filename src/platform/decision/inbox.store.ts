@@ -44,15 +44,14 @@ export const waiting = (db: Reader, ability: Ability, action: 'decide' | 'record
     .limit(sql.lit(perPage + 1))
     .execute()
 
-export async function countWaiting(db: Reader, ability: Ability, action: 'decide' | 'record'): Promise<number> {
-  const {count} = await db
+/** With the instant at which the latest came. */
+export const countWaiting = (db: Reader, ability: Ability, action: 'decide' | 'record') =>
+  db
     .selectFrom('decisionStep as step')
-    .select(({fn}) => fn.countAll<number>().as('count'))
+    .select(({fn}) => [fn.countAll<number>().as('count'), fn.max('step.since').as('latest')])
     .where('step.state', '=', 'current')
     .where(visible(ability, action, 'DecisionStep', 'step'))
     .executeTakeFirstOrThrow()
-  return Number(count)
-}
 
 type Asker = {accountId: string; ability: Ability}
 
@@ -109,10 +108,10 @@ export async function countOnTheirWay(db: Reader, {accountId, ability}: Asker): 
 }
 
 /** How many of the account's papers were returned and not proposed again. */
-export async function countReturned(db: Reader, {accountId, ability}: Asker): Promise<number> {
-  const {count} = await db
+export const countReturned = (db: Reader, {accountId, ability}: Asker) =>
+  db
     .selectFrom('decision')
-    .select(({fn}) => fn.countAll<number>().as('count'))
+    .select(({fn}) => [fn.countAll<number>().as('count'), fn.max('closedAt').as('latest')])
     .where('proposedBy', '=', accountId)
     .where('state', '=', 'returned')
     .where(stillOpenTo(ability))
@@ -129,5 +128,3 @@ export async function countReturned(db: Reader, {accountId, ability}: Asker): Pr
       ),
     )
     .executeTakeFirstOrThrow()
-  return Number(count)
-}

@@ -36,19 +36,20 @@ export type {DecisionTable} from './tables.ts'
 
 const tiles: NonNullable<Slice['tiles']> = async ({db}, {ability, actor}) => {
   const {accountId} = actor
+  const none = {count: 0, latest: null}
   const [waiting, paper, returned, open] = await Promise.all([
-    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide') : 0,
-    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record') : 0,
-    accountId === null ? 0 : countReturned(db, {accountId, ability}),
+    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide') : none,
+    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record') : none,
+    accountId === null ? none : countReturned(db, {accountId, ability}),
     accountId === null ? 0 : countOnTheirWay(db, {accountId, ability}),
   ])
-  const tile = (name: string, count: number, href: string, tone: Tile['tone'] = 'due'): Tile[] =>
-    count > 0 ? [{label: {key: `decision.tile.${name}`}, count, href, tone}] : []
+  const tile = (name: string, count: number, href: string, more: Partial<Tile>): Tile[] =>
+    count > 0 ? [{label: {key: `decision.tile.${name}`}, count: Number(count), href, tone: 'due', ...more}] : []
   return [
-    ...tile('waiting', waiting, decisionsAddress),
-    ...tile('paper', paper, listAddress('paper')),
-    ...tile('returned', returned, listAddress('proposed')),
-    ...tile('open', open, listAddress('proposed'), 'info'),
+    ...tile('waiting', waiting.count, decisionsAddress, {notice: 'decide', latest: waiting.latest}),
+    ...tile('paper', paper.count, listAddress('paper'), {notice: 'decide', latest: paper.latest}),
+    ...tile('returned', returned.count, listAddress('proposed'), {notice: 'returned', latest: returned.latest}),
+    ...tile('open', open, listAddress('proposed'), {tone: 'info'}),
   ]
 }
 

@@ -1,6 +1,6 @@
 // The printed form of a paper: the memorandum, what is proposed, and the slip for handwritten signatures with a link
 // back to the record.
-import encodeQR from 'qr'
+import {qrPicture} from '../documents/qr.ts'
 import {formatDay} from '../thai/buddhist-date.ts'
 import {contentOf, currentRound, decisionAddress} from './decision.ts'
 import {type PaperDocument, shownDocument} from './paper.ts'
@@ -86,7 +86,3 @@ function slipOf(step: DecisionStepTable, names: Names) {
     how: signed ? (step.onPaper === 1 ? 'ลงนามบนกระดาษ' : 'ลงนามในระบบ') : null,
   }
 }
-
-/** A QR code as a picture within the page: six dots per square, sharp on paper, with a quiet border of two squares. */
-const qrPicture = (text: string): string =>
-  `data:image/gif;base64,${Buffer.from(encodeQR(text, 'gif', {border: 2, scale: 6})).toString('base64')}`

@@ -29,6 +29,9 @@ export async function grantsInForce(db: Reader, accountId: string, day: string):
   return rows.map(({fromDay, toDay, ...grant}) => ({...grant, from: fromDay, to: toDay}))
 }
 
+export const allGrantsInForce = (db: Reader, day: string) =>
+  db.selectFrom('roleGrant').select(['id', 'accountId', 'role', 'scopeKind', 'scopeId']).where(inForce(day)).execute()
+
 /** Accounts that hold one of the roles on a day, as a subquery. */
 export const holders = (db: Reader, roles: readonly Role[], day: string) =>
   db.selectFrom('roleGrant').select('roleGrant.accountId').where('roleGrant.role', 'in', roles).where(inForce(day))

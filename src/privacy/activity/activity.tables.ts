@@ -34,6 +34,8 @@ export const ownActivities = {
     api_token: never,
     sign_on_link: never,
     mandate: himself,
+    notice_choice: himself,
+    notice_told: never,
     event: never,
     traffic: never,
     submission: never,

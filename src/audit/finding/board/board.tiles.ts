@@ -32,12 +32,14 @@ const agencyTiles: Tiles = async ({db, clock}, {ability, actor}) => {
     agencyCounts(db, ability, clock.today(), canSome(ability, 'confirm', 'Finding')),
   ])
   const findings = `${noticesAddress}#findings`
+  const tile = (name: string, count: number, href: string, notice: 'none' | 'decide') =>
+    counted(`auditee.tile.${name}`, count, href, 'due').map((it) => ({...it, notice}))
   return [
-    ...counted('auditee.tile.requests', owed, `${noticesAddress}#requests`, 'due'),
-    ...counted('auditee.tile.toAnswer', counts.toAnswer, findings, 'due'),
-    ...counted('auditee.tile.toConfirm', counts.toConfirm, findings, 'due'),
-    ...counted('auditee.tile.doneToConfirm', counts.doneToConfirm, findings, 'due'),
-    ...counted('auditee.tile.overdue', counts.overdue, findings, 'due'),
+    ...tile('requests', owed, `${noticesAddress}#requests`, 'none'),
+    ...tile('toAnswer', counts.toAnswer, findings, 'none'),
+    ...tile('toConfirm', counts.toConfirm, findings, 'decide'),
+    ...tile('doneToConfirm', counts.doneToConfirm, findings, 'decide'),
+    ...tile('overdue', counts.overdue, findings, 'none'),
   ]
 }
 

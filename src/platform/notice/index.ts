@@ -1,0 +1,19 @@
+// Notices: what stands on 'my work' reaches its person by mail, or as two lines for LINE.
+import {later} from '../later.ts'
+import type {Slice} from '../slice.ts'
+import {choices} from './notice.store.ts'
+import {linesAddress} from './notice.ts'
+import {digestJob, lookJob, noteChanges, planDigests} from './planning.ts'
+
+export const notice: Slice = {
+  name: 'notice',
+  pages: {under: ['account', 'line'], read: async () => (await import('./notice.routes.ts')).noticeRoutes},
+  records: choices.record,
+  tiles: async () => [{label: {key: 'notice.line.own'}, count: null, href: linesAddress, tone: 'neutral', icon: 'link'}],
+  listeners: (parts) => [noteChanges(parts)],
+  jobs: {
+    [lookJob]: later(async () => (await import('./tell.ts')).tellOfChanges),
+    [digestJob]: later(async () => (await import('./tell.ts')).sendDigests),
+  },
+  start: planDigests,
+}

@@ -1,0 +1,91 @@
+// The two jobs that tell people: soon after a change, and each morning.
+import {setTimeout as pause} from 'node:timers/promises'
+import {inBatches} from '../db/batches.ts'
+import {gathered} from '../db/gathered.ts'
+import {actorOn} from '../identity/account-actor.ts'
+import type {JobRun, JobRunner} from '../jobs/index.ts'
+import {hasMail, mailLink, queueMail} from '../mail/index.ts'
+import type {Parts} from '../slice.ts'
+import {addDays, type Day, weekdayOf} from '../thai/day.ts'
+import {inWork} from '../work.ts'
+import {changesMade, concernedBy, forgetChanges} from './concerned.store.ts'
+import {type Addressee, choicesOf, heldTold, keepTold, reachableOf, withoutDigest} from './notice.store.ts'
+import {type Known, type Pace, toTell, usual, type Waiting} from './notice.ts'
+import {planDigests} from './planning.ts'
+import {waitingFor} from './waiting.ts'
+import {letterOf} from './words.ts'
+
+/** So many people are told in one transaction. */
+const atOnce = 10
+
+export const tellOfChanges: JobRunner = async (parts, run) => {
+  const changes = await changesMade(parts.db)
+  const ids = hasMail(parts) && changes.length > 0 ? await concernedBy(parts, changes) : []
+  await inBatches(ids, async (some) => run.signal.aborted || tell(parts, run, await reachableOf(parts.db, some), null), atOnce)
+  if (run.signal.aborted) return null
+  await forgetChanges(parts.db, changes)
+  return {}
+}
+
+/** After this long the digests let other jobs have their turn. */
+const turnMs = 3000
+
+export const sendDigests: JobRunner = async (parts, run) => {
+  if (!hasMail(parts)) return {}
+  await planDigests(parts)
+  const [today, until] = [parts.clock.today(), performance.now() + turnMs]
+  while (!run.signal.aborted && performance.now() < until) {
+    const people = await withoutDigest(parts.db, today, atOnce)
+    if (people.length === 0) return {}
+    await tell(parts, run, people, today)
+  }
+  return null
+}
+
+/** The week's digest goes on Monday, or on the first morning after it. */
+function pacesDue(morning: Day | null, last: Day | null): Pace[] {
+  if (morning === null) return ['now']
+  const monday = addDays(morning, -((weekdayOf(morning) + 6) % 7))
+  return (last ?? addDays(morning, -1)) < monday ? ['now', 'day', 'week'] : ['now', 'day']
+}
+
+/** What somebody knows and the mail that tells him are written together, so he is told once. */
+async function tell(parts: Parts, {caller}: JobRun, people: readonly Addressee[], morning: Day | null): Promise<void> {
+  if (people.length === 0) return
+  const ids = people.map(({id}) => id)
+  const found = new Map<string, Waiting[] | null>()
+  for (const person of people) found.set(person.id, await lookAt(parts, person))
+  const chosen = await choicesOf(parts.db, ids)
+  await inWork(parts, caller, async (work) => {
+    const rows = await heldTold(work.db, ids)
+    for (const {id, lang} of people) {
+      const [row, waiting] = [rows.find(({accountId}) => accountId === id), found.get(id)]
+      const {known: was = null, digestOn = null} = row ?? {}
+      const choices = chosen.find(({accountId}) => accountId === id) ?? usual
+      const told = waiting && toTell(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
+      const known = told?.known ? JSON.stringify(told.known) : was
+      if (known !== was || morning) await keepTold(work.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
+      if (!told || told.news.length === 0) continue
+      const letter = letterOf(told, lang, (path) => mailLink(parts, path))
+      await queueMail(work, parts, {to: {accountId: id}, ...letter, secret: told.news.every(({label}) => !label)})
+    }
+  })
+}
+
+/** Pages come first: after each person the job rests several times as long as it worked. */
+const rest = {times: 8, mostMs: 35}
+
+/** Null where a slice failed, which must not keep the others from being told. */
+async function lookAt(parts: Parts, person: Addressee): Promise<Waiting[] | null> {
+  const began = performance.now()
+  try {
+    const db = gathered(parts.db)
+    const actor = await actorOn(db, person, parts.clock.today())
+    return await waitingFor(parts, {actor, ability: await parts.abilityOf(actor, db), address: null, requestId: null})
+  } catch (error) {
+    parts.log.error({err: error}, 'notices')
+    return null
+  } finally {
+    await pause(Math.min(rest.times * (performance.now() - began), rest.mostMs))
+  }
+}

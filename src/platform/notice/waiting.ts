@@ -1,0 +1,41 @@
+// What waits for somebody, asked of the slices as 'my work' asks them, and stripped of all that is personal.
+import {gathered} from '../db/gathered.ts'
+import {blindIndex} from '../encryption.ts'
+import type {Parts, Slice, Task, Tile} from '../slice.ts'
+import {addDays, type Day, weekdayOf} from '../thai/day.ts'
+import {waits} from '../tiles.ts'
+import type {Caller} from '../work.ts'
+import type {Waiting} from './notice.ts'
+
+/** @throws what a slice throws: half an answer would make the other half news later */
+export async function waitingFor(all: Parts, caller: Caller): Promise<Waiting[]> {
+  const parts = {...all, db: gathered(all.db)}
+  const asked = parts.slices.map(async (slice) => {
+    const [tiles = [], tasks = []] = await Promise.all([slice.tiles?.(parts, caller), slice.tasks?.(parts, caller)])
+    return [...tiles.filter(waits), ...tasks].flatMap((it) => stripped(parts, slice, it))
+  })
+  return [...Map.groupBy((await Promise.all(asked)).flat(), ({key}) => key).values()].map((alike) =>
+    alike.reduce((one, other) => ({...one, count: one.count + other.count})),
+  )
+}
+
+/** Monday's deadlines are told on Friday. */
+const nextWeekday = (today: Day): Day => addDays(today, {5: 3, 6: 2}[weekdayOf(today)] ?? 1)
+
+/** A day that is near, and again one that has passed, is something to tell by itself. */
+function stripped({keys, clock}: Parts, slice: Slice, it: Task | Tile): Waiting[] {
+  if (it.notice === 'none') return []
+  const [day, today] = [it.dueOn ?? null, clock.today()]
+  const count = 'count' in it ? it.count : null
+  // where a count leads changes with what is counted
+  const which = count === null ? [it.href, day] : it.label.values
+  const keyOf = (...more: unknown[]) =>
+    blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)
+  const when = day === null || day > nextWeekday(today) ? null : day < today ? ('late' as const) : ('near' as const)
+  const said = slice.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href: it.href}
+  const one = {...said, day, when, key: keyOf(), count: count ?? 1, latest: it.latest ?? ''}
+  return [
+    {...one, kind: it.notice ?? 'other'},
+    ...(when ? [{...one, kind: 'deadline' as const, key: keyOf(day, when)}] : []),
+  ]
+}
