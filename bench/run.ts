@@ -6,6 +6,7 @@ const measures = [
   'start',
   'pages',
   'my-work',
+  'digests',
   'officials-list',
   'dockets',
   'matters',

@@ -1,9 +1,9 @@
 import type {Slice} from '../platform/slice.ts'
-import {agencyTasks} from './auditee/tasks.ts'
-import {tasks as auditorTasks} from './my-work/my-work.ts'
 import {tilesOf} from '../platform/tiles.ts'
+import {agencyTasks} from './auditee/tasks.ts'
 import {followUpTiles} from './finding/board/board.tiles.ts'
 import {findingTiles} from './finding/urgent/urgent.tiles.ts'
+import {tasks as auditorTasks} from './my-work/my-work.ts'
 import {reviewTiles} from './paper/review.tiles.ts'
 import {scheduleTiles} from './schedule/schedule.tiles.ts'
 

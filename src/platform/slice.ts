@@ -19,7 +19,6 @@ import type {Router} from './http/router.ts'
 import type {JobRunner} from './jobs/job.ts'
 import type {LivePage} from './live-page.ts'
 import type {Lang} from './messages/index.ts'
-import type {Noticed} from './notice/notice.ts'
 import type {Message} from './refusal.ts'
 import type {JudgedRecord, JudgedSubject} from './rules/judged.ts'
 import type {Certainty, Parameters} from './rules/rule.ts'
@@ -28,6 +27,7 @@ import type {Keys} from './secrets.ts'
 import type {Intake} from './table/sent/sent.intake.ts'
 import type {About} from './table/sent/sent.ts'
 import type {Day} from './thai/day.ts'
+import type {Task, Tile} from './tiles.ts'
 import type {Caller, Listener, WorkParts} from './work.ts'
 
 export type Parts = WorkParts & {
@@ -70,18 +70,7 @@ export type NavEntry = {
   shows(ability: Ability, actor: Actor, slices: readonly Slice[]): boolean
 }
 
-/** A tile of the first page: something that waits for the reader, or a number to begin the day with. */
-export type Tile = Noticed & {
-  label: Message
-  count: number | null
-  href: string
-  tone: 'neutral' | 'due' | 'breached' | 'met' | 'info'
-  /** For a tile without a number, which is a link. */
-  icon?: string
-}
-
-/** Something that is the reader's own to do. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
-export type Task = Noticed & {label: Message; about: Message; href: string; dueOn: Day | null; cameOn?: Day}
+export type {Task, Tile}
 
 /**
  * A kind of record, by its subject's name in abilities. Whoever may read a record may read its events and files.

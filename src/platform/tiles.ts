@@ -1,5 +1,21 @@
-import type {Parts, Tile} from './slice.ts'
+import type {Noticed} from './notice/notice.ts'
+import type {Message} from './refusal.ts'
+import type {Parts} from './slice.ts'
+import type {Day} from './thai/day.ts'
 import type {Caller} from './work.ts'
+
+/** A tile of the first page: something that waits for the reader, or a number to begin the day with. */
+export type Tile = Noticed & {
+  label: Message
+  count: number | null
+  href: string
+  tone: 'neutral' | 'due' | 'breached' | 'met' | 'info'
+  /** For a tile without a number, which is a link. */
+  icon?: string
+}
+
+/** Something that is the reader's own to do. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
+export type Task = Noticed & {label: Message; about: Message; href: string; dueOn: Day | null; cameOn?: Day}
 
 type Tiles = (parts: Parts, caller: Caller) => Promise<Tile[]>
 

@@ -126,7 +126,13 @@ function mainAction(state: string, address: string, id: string, t: MeetingReader
   return null
 }
 
-function menuOf({state, heldOn}: MeetingFile['row'], address: string, keeps: boolean, corrects: boolean, t: MeetingReader['t']) {
+function menuOf(
+  {state, heldOn}: MeetingFile['row'],
+  address: string,
+  keeps: boolean,
+  corrects: boolean,
+  t: MeetingReader['t'],
+) {
   const entry = (label: string, href: string, icon: string) => ({label: t(label), href, icon})
   return [
     ...(keeps && state !== 'cancelled' ? [entry('meeting.printInvitation', `${address}/invitation`, 'printer')] : []),
@@ -135,7 +141,9 @@ function menuOf({state, heldOn}: MeetingFile['row'], address: string, keeps: boo
     ...(keeps && state === 'draft' ? [entry('meeting.edit.title', `${address}/edit`, 'pencil')] : []),
     ...(keeps && state === 'ended' ? [entry('room.look', `${address}/room`, 'people')] : []),
     ...(keeps && corrects ? [entry('correction.record.title', `${address}/record`, 'pencil')] : []),
-    ...(keeps && state === 'called' ? [entry('notice.line.other', lineAddress('meeting', address, heldOn), 'link')] : []),
+    ...(keeps && state === 'called'
+      ? [entry('notice.line.other', lineAddress('meeting', address, heldOn), 'link')]
+      : []),
     ...(keeps && state === 'called' ? [entry('meeting.postpone.title', `${address}/postponement`, 'calendar')] : []),
     ...(keeps && (state === 'draft' || state === 'called')
       ? [entry('meeting.cancel.title', `${address}/cancellation`, 'close')]

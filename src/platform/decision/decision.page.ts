@@ -1,10 +1,11 @@
 // A paper's page: what is proposed, its route, and the form for whoever has to sign it now.
-import {lineAddress} from '../notice/notice.ts'
+
 import type {Note} from '../documents/index.ts'
 import {type FieldDefinition, formModel} from '../http/form.ts'
 import type {Given} from '../http/form-route.ts'
 import {newId} from '../ids.ts'
 import type {Translate} from '../messages/index.ts'
+import {lineAddress} from '../notice/notice.ts'
 import type {Panel} from '../slice.ts'
 import type {Day} from '../thai/day.ts'
 import {daysBetween} from '../thai/day.ts'

@@ -38,7 +38,9 @@ const confirmationsTile = async (...[parts, caller]: Parameters<NonNullable<Slic
   ])
   const count = grants.length + links.length
   if (count === 0) return []
-  return [{label: {key: 'identity.confirmation.tile'}, count, href: '/accounts/confirmations', tone: 'due', notice: 'decide'}]
+  return [
+    {label: {key: 'identity.confirmation.tile'}, count, href: '/accounts/confirmations', tone: 'due', notice: 'decide'},
+  ]
 }
 
 export const identity: Slice = {

@@ -45,7 +45,9 @@ export async function concernedBy(parts: Parts, changes: readonly Change[]): Pro
     const some = grants.filter(({role, scopeKind}) => scopeKind === kind && rolesOfMany.includes(role))
     if (some.length > 0) for (const [id, ids] of await resolve(db, some, today)) reach.set(id, ids)
   }
-  const holders = grants.filter(({id}) => records.length > mostRecords || (reach.get(id)?.some((it) => named.has(it)) ?? true))
+  const holders = grants.filter(
+    ({id}) => records.length > mostRecords || (reach.get(id)?.some((it) => named.has(it)) ?? true),
+  )
   const found = new Set(holders.map(({accountId}) => accountId))
   const standIns = db
     .selectFrom('mandate')

@@ -1,5 +1,6 @@
 // Notices: what stands on 'my work' reaches its person by mail, or as two lines for LINE.
 import {later} from '../later.ts'
+import {hasMail} from '../mail/index.ts'
 import type {Slice} from '../slice.ts'
 import {choices} from './notice.store.ts'
 import {linesAddress} from './notice.ts'
@@ -9,7 +10,11 @@ export const notice: Slice = {
   name: 'notice',
   pages: {under: ['account', 'line'], read: async () => (await import('./notice.routes.ts')).noticeRoutes},
   records: choices.record,
-  tiles: async () => [{label: {key: 'notice.line.own'}, count: null, href: linesAddress, tone: 'neutral', icon: 'link'}],
+  tiles: async () => [
+    {label: {key: 'notice.line.own'}, count: null, href: linesAddress, tone: 'neutral', icon: 'link'},
+  ],
+  panels: async (parts, _caller, {subject}) =>
+    subject === 'OwnAccount' && hasMail(parts) ? [{view: 'notice/_card', model: {}}] : [],
   listeners: (parts) => [noteChanges(parts)],
   jobs: {
     [lookJob]: later(async () => (await import('./tell.ts')).tellOfChanges),

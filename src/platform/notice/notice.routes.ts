@@ -42,7 +42,13 @@ async function showChoices(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   const address = hasMail(parts) ? (addresses.get(id) ?? null) : null
   const options = paces.map((value) => ({value, label: t(`notice.pace.${value}`)}))
   const fields = kinds.map(
-    (name): FieldDefinition => ({name, kind: 'radios', label: `notice.field.${name}`, help: `notice.help.${name}`, options}),
+    (name): FieldDefinition => ({
+      name,
+      kind: 'radios',
+      label: `notice.field.${name}`,
+      help: `notice.help.${name}`,
+      options,
+    }),
   )
   const place = {
     title: t('notice.one'),
@@ -54,8 +60,8 @@ async function showChoices(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     version: row?.version ?? 0,
   }
   const values = Object.fromEntries(kinds.map((kind) => [kind, (row ?? usual)[kind]]))
-  const page = {...formPage(place, fields, given, t, values), hasMail: hasMail(parts), address}
-  show(ctx, parts, 'notice/choices', page, given.status)
+  const page = {...formPage(place, fields, given, t, values), address}
+  show(ctx, parts, hasMail(parts) ? 'notice/choices' : 'notice/none', page, given.status)
 }
 
 async function choose(ctx: Ctx, parts: Parts): Promise<Done> {
@@ -92,7 +98,9 @@ async function showLines(ctx: Ctx, parts: Parts): Promise<void> {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(own ? 'notice.line.ownLead' : 'notice.line.otherLead'),
-    lines: lines.slice(0, mostLines).map(({words, href}) => ({words, text: `${words}\n${site}${href}`, qr: qrPicture(site + href)})),
+    lines: lines
+      .slice(0, mostLines)
+      .map(({words, href}) => ({words, text: `${words}\n${site}${href}`, qr: qrPicture(site + href)})),
     more: lines.length > mostLines,
   })
 }

@@ -9,7 +9,14 @@ export type Pace = (typeof paces)[number]
 
 export type Choices = Record<Kind, Pace>
 
-export const usual: Choices = {meeting: 'now', decide: 'now', returned: 'now', asked: 'now', deadline: 'now', other: 'day'}
+export const usual: Choices = {
+  meeting: 'now',
+  decide: 'now',
+  returned: 'now',
+  asked: 'now',
+  deadline: 'now',
+  other: 'day',
+}
 
 /** What a task or a tile may say of its notice. One that says nothing is of the kind `other`. */
 export type Noticed = {

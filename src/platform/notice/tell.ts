@@ -21,7 +21,11 @@ const atOnce = 10
 export const tellOfChanges: JobRunner = async (parts, run) => {
   const changes = await changesMade(parts.db)
   const ids = hasMail(parts) && changes.length > 0 ? await concernedBy(parts, changes) : []
-  await inBatches(ids, async (some) => run.signal.aborted || tell(parts, run, await reachableOf(parts.db, some), null), atOnce)
+  await inBatches(
+    ids,
+    async (some) => run.signal.aborted || tell(parts, run, await reachableOf(parts.db, some), null),
+    atOnce,
+  )
   if (run.signal.aborted) return null
   await forgetChanges(parts.db, changes)
   return {}
@@ -62,9 +66,11 @@ async function tell(parts: Parts, {caller}: JobRun, people: readonly Addressee[]
       const [row, waiting] = [rows.find(({accountId}) => accountId === id), found.get(id)]
       const {known: was = null, digestOn = null} = row ?? {}
       const choices = chosen.find(({accountId}) => accountId === id) ?? usual
-      const told = waiting && toTell(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
+      const told =
+        waiting && toTell(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
       const known = told?.known ? JSON.stringify(told.known) : was
-      if (known !== was || morning) await keepTold(work.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
+      if (known !== was || morning)
+        await keepTold(work.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
       if (!told || told.news.length === 0) continue
       const letter = letterOf(told, lang, (path) => mailLink(parts, path))
       await queueMail(work, parts, {to: {accountId: id}, ...letter, secret: told.news.every(({label}) => !label)})

@@ -14,9 +14,10 @@ export async function waitingFor(all: Parts, caller: Caller): Promise<Waiting[]>
     const [tiles = [], tasks = []] = await Promise.all([slice.tiles?.(parts, caller), slice.tasks?.(parts, caller)])
     return [...tiles.filter(waits), ...tasks].flatMap((it) => stripped(parts, slice, it))
   })
-  return [...Map.groupBy((await Promise.all(asked)).flat(), ({key}) => key).values()].map((alike) =>
-    alike.reduce((one, other) => ({...one, count: one.count + other.count})),
-  )
+  const found = new Map<string, Waiting>()
+  for (const it of (await Promise.all(asked)).flat())
+    found.set(it.key, {...it, count: it.count + (found.get(it.key)?.count ?? 0)})
+  return [...found.values()]
 }
 
 /** Monday's deadlines are told on Friday. */

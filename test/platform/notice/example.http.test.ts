@@ -1,6 +1,6 @@
 import test from 'ava'
-import {translator} from '../../../src/platform/messages/index.ts'
 import {actorOfAccount} from '../../../src/platform/identity/index.ts'
+import {translator} from '../../../src/platform/messages/index.ts'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -46,8 +46,11 @@ onceOf(test)('each notice of the example leads only to what its reader may read,
       hidden.push(...values.map(String).filter((it) => it.length > 8 && /[ก-๙]/.test(it)))
       if (slice.discreet) hidden.push(...tasks.map(({label}) => words(label.key, label.values)))
     }
-    t.deepEqual(hidden.filter((it) => all.includes(it)), [], accountName)
+    t.deepEqual(
+      hidden.filter((it) => all.includes(it)),
+      [],
+      accountName,
+    )
     t.notRegex(all, /\{\{|\$t\(|undefined/)
   }
-  if (process.env.SHOW) for (const m of mails) console.log(m.subject, '\n', m.text?.replace(/\n+http\S+\n*/g, '\n'))
 })

@@ -45,7 +45,7 @@ async function desk(t: ExecutionContext) {
   const client = (await serve(t, parts)).as(me.cookie)
   const change = (then = () => {}) =>
     inWork(parts, me.caller, async ({record, flush}) => {
-      record({type: 'personnel.unit.changed', subject: 'Unit', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
+      record({type: 'test.unit.changed', subject: 'Unit', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
       await flush()
       then()
     })
@@ -68,7 +68,8 @@ test('a backlog is one short mail, for somebody with three roles too, and nothin
 test('each kind comes at its pace: at once, the next morning, on Monday, or never', async (t) => {
   const {work, client, changed, morning} = await desk(t)
   t.is((await client.post('/account/notices', {...usual, returned: 'week', asked: 'never'})).status, 303)
-  const of = (notice: Task['notice'], key: string) => task(`/${notice ?? 'other'}`, {...(notice && {notice}), label: {key}})
+  const of = (notice: Task['notice'], key: string) =>
+    task(`/${notice ?? 'other'}`, {...(notice && {notice}), label: {key}})
   work.tasks = [of('meeting', 'notice.for.meeting')]
   t.deepEqual((await changed()).map(paths), [['/meeting']])
   work.tasks = [of('decide', 'notice.for.paper'), of('returned', 'auditee.task.returned')]
@@ -93,7 +94,14 @@ test('a deadline is told the weekday before, and once more when it has passed', 
 test('a count is news when it grows or one came as another went, and not when it falls', async (t) => {
   const {work, changed} = await desk(t)
   const sent = []
-  for (const [count, latest] of [[2, 'b'], [1, 'a'], [1, 'c'], [2, 'c'], [0, ''], [1, 'a']] as const) {
+  for (const [count, latest] of [
+    [2, 'b'],
+    [1, 'a'],
+    [1, 'c'],
+    [2, 'c'],
+    [0, ''],
+    [1, 'a'],
+  ] as const) {
     work.tiles = [{label: {key: 'notice.for.paper'}, count, latest, href: `/n/${count}`, tone: 'due', notice: 'decide'}]
     sent.push((await changed()).length)
   }
@@ -146,7 +154,7 @@ test('choices are kept, wrong ones are refused at their field, and a second tab 
   const choose = async (other: string, version: string) =>
     (await client.post('/account/notices', {...usual, other, version})).status
   t.deepEqual([await choose('week', '0'), await choose('never', '0'), await choose('now', '1')], [303, 409, 303])
-  t.regex((await client.get('/account/notices')).text, /name="other" value="now"[^>]* checked/)
+  t.regex((await client.get('/account/notices')).text, /name="other" type="radio" value="now" checked/)
 })
 
 test('an agency is told of a request with its day and address, and no other agency is', async (t) => {
@@ -178,7 +186,10 @@ test('members are told of a meeting when it is called, and again when it is post
   await post(t, secretary, `${meeting}/postponement`, {...when, heldOn: '29/1/2570', reason: 'ติดราชการ', version: '2'})
   t.deepEqual(await told(), Array(3).fill('29 ม.ค. 2570'))
   const {href} = (await secretary.getJson(meeting)).json().menu.find(({label}: {label: string}) => /LINE/.test(label))
-  t.is((await secretary.getJson(href)).json().lines[0].text, `ขอเชิญประชุม โปรดตอบรับ · วันที่ 29 ม.ค. 2570\n${secretary.url}${meeting}`)
+  t.is(
+    (await secretary.getJson(href)).json().lines[0].text,
+    `ขอเชิญประชุม โปรดตอบรับ · วันที่ 29 ม.ค. 2570\n${secretary.url}${meeting}`,
+  )
 })
 
 test('of a docket its officer learns only that something waits, and accused and administrator nothing', async (t) => {
@@ -204,7 +215,13 @@ test('lines for LINE need no mail, and lead only to this program', async (t) => 
     lines.map(({text}: {text: string}) => text),
     [`ตอบหนังสือ · วันที่ 1 ก.พ. 2570\n${client.url}/t/1`, `มีเรื่องรอท่านดำเนินการ\n${client.url}/`],
   )
-  for (const query of ['for=x&to=/', 'for=paper', 'for=paper&to=//a', 'for=paper&to=@a', 'for=paper&to=/&on=2027-02-30'])
+  for (const query of [
+    'for=x&to=/',
+    'for=paper',
+    'for=paper&to=//a',
+    'for=paper&to=@a',
+    'for=paper&to=/&on=2027-02-30',
+  ])
     t.is((await client.get(`/line?${query}`)).status, 404, query)
   t.false((await client.get('/account/notices')).text.includes('type="radio"'))
 })

@@ -1,0 +1,40 @@
+import test from 'ava'
+import {hashPassword} from '../../src/platform/identity/password.ts'
+import {send} from '../support/audit-plans.ts'
+import {samples} from '../support/files.ts'
+import {auditedAgency} from '../support/follow-up.ts'
+import {mailOf, withNotices} from '../support/notices.ts'
+import {browserOfAll} from './browser.ts'
+
+test.serial('an agency learns by mail of a request, signs in and answers it from the link', async (t) => {
+  const {parts, auditor, contact, address} = await auditedAgency(t)
+  const password = 'ม้าสีหมอก ข้ามโขง 2570 x'
+  const known = {accountName: 'contact', passwordHash: await hashPassword(password)}
+  await parts.db.updateTable('account').set(known).where('id', '=', contact.accountId).execute()
+  const {soon} = await withNotices(t, parts, contact.client.url)
+  await send(t, auditor, `${address}/requests`, {what: 'ทะเบียนคุมเงิน', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+  const mail = (await soon()).find(({rcpt}) => rcpt === mailOf(contact.accountId))
+  t.is(mail?.subject, 'มุกดา: ส่งเอกสารที่หน่วยตรวจสอบภายในขอ · วันที่ 29 ม.ค. 2570')
+  const [link = '', choices = ''] = mail?.links ?? []
+
+  const context = await (await browserOfAll()).newContext({locale: 'th-TH', viewport: {width: 375, height: 800}})
+  t.teardown(() => context.close())
+  const page = await context.newPage()
+  const submit = () => page.locator('main form.form button[type=submit]').first().click()
+  await page.goto(link)
+  await page.fill('[name=accountName]', known.accountName)
+  await page.fill('[name=password]', password)
+  await submit()
+  await page.getByRole('heading', {name: 'ทะเบียนคุมเงิน'}).waitFor()
+  await page.setInputFiles('input[type=file]', {name: 'ทะเบียน.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
+  await submit()
+  await page.getByRole('link', {name: 'ทะเบียน.pdf'}).waitFor()
+  t.is((await auditor.client.getJson(`${address}/requests`)).json().items[0].files.length, 1)
+
+  await page.goto(choices)
+  await page.check('[name=asked][value=day]')
+  await submit()
+  await page.getByText('บันทึกการแจ้งเตือนแล้ว').waitFor()
+  await send(t, auditor, `${address}/requests`, {what: 'ใบสำคัญ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+  t.false((await soon()).some(({rcpt}) => rcpt === mailOf(contact.accountId)))
+})
