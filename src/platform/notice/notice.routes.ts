@@ -98,9 +98,12 @@ async function showLines(ctx: Ctx, parts: Parts): Promise<void> {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(own ? 'notice.line.ownLead' : 'notice.line.otherLead'),
-    lines: lines
-      .slice(0, mostLines)
-      .map(({words, href}) => ({words, text: `${words}\n${site}${href}`, qr: qrPicture(site + href)})),
+    lines: lines.slice(0, mostLines).map(({words, href}, at) => ({
+      id: `line-${at}`,
+      words,
+      text: `${words}\n${site}${href}`,
+      qr: qrPicture(site + href),
+    })),
     more: lines.length > mostLines,
   })
 }

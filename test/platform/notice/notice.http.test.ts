@@ -215,6 +215,7 @@ test('lines for LINE need no mail, and lead only to this program', async (t) => 
     lines.map(({text}: {text: string}) => text),
     [`ตอบหนังสือ · วันที่ 1 ก.พ. 2570\n${client.url}/t/1`, `มีเรื่องรอท่านดำเนินการ\n${client.url}/`],
   )
+  t.is((await client.get('/line')).text.match(/<img src="data:image\/gif/g)?.length, 2)
   for (const query of [
     'for=x&to=/',
     'for=paper',
