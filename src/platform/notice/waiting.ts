@@ -33,7 +33,9 @@ function stripped({keys, clock}: Parts, slice: Slice, it: Task | Tile): Waiting[
   const keyOf = (...more: unknown[]) =>
     blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)
   const when = day === null || day > nextWeekday(today) ? null : day < today ? ('late' as const) : ('near' as const)
-  const said = slice.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href: it.href}
+  // without a session `/health` answers monitoring programs, and does not ask to sign in
+  const href = it.href.startsWith('/health') ? '/' : it.href
+  const said = slice.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
   const one = {...said, day, when, key: keyOf(), count: count ?? 1, latest: it.latest ?? ''}
   return [
     {...one, kind: it.notice ?? 'other'},
