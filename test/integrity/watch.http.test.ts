@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {readableNationalId} from '../../src/personnel/official/official-row.ts'
 import type {Role} from '../../src/platform/access/actor.ts'
 import {confirmGrant, grantRole, revokeGrant} from '../../src/platform/identity/role-grant.actions.ts'
 import {runJobs} from '../../src/platform/jobs/index.ts'
@@ -7,6 +8,7 @@ import {inWork} from '../../src/platform/work.ts'
 import type {Client} from '../support/app.ts'
 import {type Colleague, docketOffice} from '../support/dockets.ts'
 import {person} from '../support/people.ts'
+import {visitor, withProvider} from '../support/provider.ts'
 import {onDay, planGuard, takeOver, wayTo} from '../support/secrecy.ts'
 
 const reason = {reason: 'โทรสอบถามเจ้าตัวแล้ว'}
@@ -140,6 +142,21 @@ test('whoever sets a new password by a link finds no docket and no paper, until 
   t.regex((await head.get('/')).text, /บัญชีที่รอยืนยันก่อนเปิดแฟ้ม/)
   await head.postJson(wayTo(await page(), 'admission'), reason)
   t.deepEqual(await Promise.all([address, other.address, paper].map((each) => statusOf(taker, each))), [200, 200, 200])
+})
+
+test('whoever signs on by the national id of an assigned official opens nothing until a keeper admits him', async (t) => {
+  const {docket, head, colleague, parts, nobody} = await changing(t)
+  const member = await colleague('สอบ สวนดี')
+  const {address, page} = await docket()
+  await head.postJson(`${address}/duties/new`, {official: member.name})
+  const file = parts.db.selectFrom('official').selectAll().where('id', '=', member.officialId)
+  const provider = await withProvider(t, parts, nobody.url)
+  provider.people.him = {pid: readableNationalId(parts.keys, await file.executeTakeFirstOrThrow())}
+  const his = visitor(nobody.url)
+  await his.signOn('him')
+  t.is((await his.go(address)).status, 404)
+  await head.postJson(wayTo(await page(), 'admission'), reason)
+  t.is((await his.go(address)).status, 200)
 })
 
 test('an account tied to an assigned official later opens nothing until a keeper admits it', async (t) => {

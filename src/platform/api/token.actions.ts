@@ -54,9 +54,9 @@ export async function knowToken(work: Work, id: string): Promise<void> {
   if (token.knownAt === null) await tokens.change(work, token, {knownAt: work.now}, 'known')
 }
 
-const ending = ['identity.account.closed', 'identity.account.link-used']
+const ending = ['identity.account.closed', 'identity.account.link-used', 'identity.account.sign-on-ended']
 
-/** Tokens end for good with their account, and when its password is set by a link. */
+/** Tokens end for good with their account, when its password is set by a link, and with its sign-on link. */
 export async function endWithAccount(work: Work, events: readonly Recorded[]): Promise<void> {
   for (const {subjectId} of events.filter(({type}) => ending.includes(type)))
     for (const token of await liveTokensOf(work.db, subjectId, work.today))

@@ -5,9 +5,9 @@ import {formRoute} from '../http/form-route.ts'
 import {later} from '../later.ts'
 import type {Slice} from '../slice.ts'
 import {offered} from './provider-config.ts'
-import {endUnprovenSessions} from './sign-on.store.ts'
 
 const routes = () => import('./sign-on.routes.ts')
+const actions = () => import('./sign-on.actions.ts')
 const ownLink = () => import('./own-link.routes.ts')
 
 export const signOn: Slice = {
@@ -41,11 +41,11 @@ export const signOn: Slice = {
     return [await (await ownLink()).ownLinkCard(parts, provider, id, lang)]
   },
   listeners: (parts) => [
-    {hears: ['Account'], listen: later(async () => (await import('./sign-on.actions.ts')).endLinksOfHandedOver)},
+    {hears: ['Account'], listen: later(async () => (await actions()).endLinksOfHandedOver)},
     {
       hears: ['RoleGrant', 'Mandate'],
-      async listen({db}) {
-        if (parts.config.provider) await endUnprovenSessions(db)
+      async listen(work) {
+        if (parts.config.provider) await (await actions()).endLinksOfEmpowered(work)
       },
     },
   ],

@@ -2,6 +2,7 @@
 // tie an account to another file: so what they write finds an account, but alone opens none that has any power.
 import type {Reader} from '../db/database.ts'
 import {isDuplicate} from '../db/dialect.ts'
+import {endSessions} from '../identity/session.store.ts'
 import {asOwner, type Browser, type SignedIn, signIn, startSession} from '../identity/sign-in.actions.ts'
 import {newId} from '../ids.ts'
 import {accountOfConfirmedAddress, queueMail} from '../mail/index.ts'
@@ -13,6 +14,7 @@ import type {Person} from './provider.ts'
 import type {Provider} from './provider-config.ts'
 import {
   accountOfNationalId,
+  empoweredUnproven,
   endLinksOf,
   type FoundBy,
   issuerHashOf,
@@ -109,4 +111,13 @@ export async function endLink(work: Work, accountId: string): Promise<boolean> {
 export async function endLinksOfHandedOver(work: Work, events: readonly Recorded[]): Promise<void> {
   for (const {type, subjectId} of events)
     if (/^identity\.account\.(link-used|tied)$/.test(type) && (await endLink(work, subjectId))) await work.flush()
+}
+
+/** Whoever came in without the password must not be inside when the account gets power. */
+export async function endLinksOfEmpowered(work: Work): Promise<void> {
+  for (const {accountId} of await empoweredUnproven(work.db)) {
+    await endLink(work, accountId)
+    await endSessions(work.db, accountId)
+  }
+  await work.flush()
 }

@@ -78,15 +78,13 @@ export async function wasEmpowered(db: Reader, accountId: string): Promise<boole
   return Boolean((await anyIn('roleGrant')) ?? (await anyIn('mandate')))
 }
 
-/** Ends the sessions of accounts that have power and a link for which no password was given. */
-export const endUnprovenSessions = (db: Writer) =>
+/** Accounts that have power and a link for which no password was given. */
+export const empoweredUnproven = (db: Reader) =>
   db
-    .deleteFrom('session')
-    .where(
-      'accountId',
-      'in',
-      db.selectFrom('signOnLink').select('accountId').where('proven', '=', 0).where('subjectHash', 'is not', null),
-    )
+    .selectFrom('signOnLink')
+    .select('accountId')
+    .where('proven', '=', 0)
+    .where('subjectHash', 'is not', null)
     .where((where) =>
       where.or([
         where('accountId', 'in', db.selectFrom('roleGrant').select('accountId')),

@@ -3,6 +3,7 @@ import {grantRole, linkFor} from '../../../src/platform/identity/index.ts'
 import {inWork} from '../../../src/platform/work.ts'
 import {idOf} from '../../support/personnel-file.ts'
 import {giveAddress, minutesLater} from '../../support/smtp.ts'
+import {programOf} from '../../support/tokens.ts'
 import {office, owner, password} from './office.ts'
 
 const proof = '/sign-on/proof'
@@ -57,10 +58,11 @@ test('whoever has the national id of the governor’s file gets in only with the
   t.is((await browser().signOn(pid)).at.pathname, '/')
 })
 
-test('a link made without the password ends its sessions and asks for it once the account gets a role', async (t) => {
-  const {parts, pid, unitId, browser, somchai, admin} = await office(t)
+test('a link made without the password ends with its sessions and tokens once the account gets a role', async (t) => {
+  const {parts, client, pid, unitId, browser, somchai, admin} = await office(t)
   const his = browser()
   await his.signOn(pid)
+  const program = await programOf(client.as(his.cookies()))
   const grant = {
     role: 'auditor',
     scopeKind: 'unit',
@@ -70,6 +72,7 @@ test('a link made without the password ends its sessions and asks for it once th
     reason: 'ย้าย',
   } as const
   await inWork(parts, admin.caller, (work) => grantRole(work, somchai.accountId, grant))
+  t.is((await program.get('/personnel/officials')).status, 401)
   t.is((await his.go('/account')).at.pathname, '/sign-in')
   t.is((await browser().signOn(pid)).at.pathname, proof)
 })
