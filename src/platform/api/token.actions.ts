@@ -1,4 +1,5 @@
 import {accountById} from '../identity/account.store.ts'
+import {changedHands} from '../identity/hands.ts'
 import {hashToken, newToken} from '../identity/session.store.ts'
 import {mailLink, queueMail} from '../mail/index.ts'
 import {translator} from '../messages/index.ts'
@@ -54,12 +55,10 @@ export async function knowToken(work: Work, id: string): Promise<void> {
   if (token.knownAt === null) await tokens.change(work, token, {knownAt: work.now}, 'known')
 }
 
-const ending = ['identity.account.closed', 'identity.account.link-used', 'identity.account.sign-on-ended']
-
 /** Tokens end for good with their account, when its password is set by a link, and with its sign-on link. */
 export async function endWithAccount(work: Work, events: readonly Recorded[]): Promise<void> {
-  for (const {subjectId} of events.filter(({type}) => ending.includes(type)))
-    for (const token of await liveTokensOf(work.db, subjectId, work.today))
+  for (const accountId of changedHands(events))
+    for (const token of await liveTokensOf(work.db, accountId, work.today))
       await tokens.change(work, token, {endedAt: work.now}, 'ended')
   await work.flush()
 }

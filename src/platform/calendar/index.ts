@@ -1,5 +1,6 @@
 // Each person's meetings, audits and deadlines, for the calendar that he uses anyway.
 import type {Ctx} from '../http/context.ts'
+import {changedHands} from '../identity/hands.ts'
 import {later} from '../later.ts'
 import type {Slice} from '../slice.ts'
 
@@ -20,9 +21,8 @@ export const calendar: Slice = {
       hears: ['Account'],
       // the address does not come back when the account is opened again
       async listen(work, events) {
-        for (const {type, subjectId} of events) {
-          if (type !== 'identity.account.closed') continue
-          await revokeFeed(work, subjectId)
+        for (const accountId of changedHands(events)) {
+          await revokeFeed(work, accountId)
           await work.flush()
         }
       },

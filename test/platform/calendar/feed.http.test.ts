@@ -12,6 +12,7 @@ import {engagementOffice, fill} from '../../support/engagement-walk.ts'
 import {committeeOf, matter, send} from '../../support/meetings.ts'
 import {person} from '../../support/people.ts'
 import {placing} from '../../support/schedule.ts'
+import {takeOver} from '../../support/secrecy.ts'
 
 const page = '/account/calendar'
 
@@ -49,6 +50,14 @@ test('the feed of a closed account is gone, also when the account is opened agai
   await send(t, admin, `/accounts/${accountId}/closure`, {reason: 'ย้าย', version: '1'})
   t.is((await nobody.get(path)).status, 404)
   await send(t, admin, `/accounts/${accountId}/reopening`, {version: '2'})
+  t.is((await nobody.get(path)).status, 404)
+})
+
+test('a feed ends when its account gets a password by a link', async (t) => {
+  const {parts, own, nobody, accountId} = await somebody(t)
+  const admin = nobody.as((await person(parts, {roles: ['administrator']})).cookie)
+  const path = await feedOf(own)
+  await takeOver(admin, {accountId})
   t.is((await nobody.get(path)).status, 404)
 })
 
