@@ -13,6 +13,7 @@ import {api} from './platform/api/index.ts'
 import {backup} from './platform/backup/index.ts'
 import {calendar} from './platform/calendar/index.ts'
 import {decision} from './platform/decision/index.ts'
+import {dispatch} from './platform/dispatch/index.ts'
 import {documents} from './platform/documents/index.ts'
 import {exports} from './platform/exports/index.ts'
 import {files} from './platform/files/index.ts'
@@ -21,6 +22,7 @@ import {identity} from './platform/identity/index.ts'
 import {jobs} from './platform/jobs/index.ts'
 import {mail} from './platform/mail/index.ts'
 import {mandates} from './platform/mandate/index.ts'
+import {monday} from './platform/monday/index.ts'
 import {notice} from './platform/notice/index.ts'
 import {registers} from './platform/register/index.ts'
 import {search} from './platform/search/index.ts'
@@ -42,6 +44,8 @@ export const slices: Slice[] = [
   mandates,
   decision,
   documents,
+  dispatch,
+  monday,
   registers,
   jobs,
   mail,

@@ -77,6 +77,7 @@ export const audit: Slice = {
     (await import('./report/report.paper.ts')).reportSheet,
     (await import('./annual-report/annual-report.paper.ts')).annualReportSheet,
   ],
+  dispatches: {Engagement: async () => (await import('./report/distribution.mail.ts')).auditMail},
   papers: {
     [planMatter]: async () => (await import('./plan/annual-audit-plan.paper.ts')).planPaper,
     [longTermMatter]: async () => (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermPaper,
@@ -94,6 +95,7 @@ export const audit: Slice = {
   calendar: {deadline: auditDeadline, entries: later(async () => (await import('./calendar.ts')).auditEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   tasks: later(async () => (await import('./tiles.ts')).tasks),
+  monday: later(async () => (await import('./monday.store.ts')).mondayNews),
   panels: later(async () => (await import('./panels.ts')).panels),
   live: {'audit-results': later(async () => (await import('./annual-report/live.ts')).auditResults)},
   search: {hears: ['Finding', 'Engagement', 'Unit'], sources: async () => (await import('./search.store.ts')).sources},

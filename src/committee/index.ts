@@ -69,6 +69,7 @@ export const committee: Slice = {
   panels: later(async () => (await import('./panels.ts')).panels),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   calendar: {entries: later(async () => (await import('./calendar.ts')).committeeEntries)},
+  monday: later(async () => (await import('./meeting/monday.ts')).mondayNews),
   listeners: (parts) => [
     {
       hears: [itemSubject, resolutionSubject, meetingSubject],
@@ -84,6 +85,10 @@ export const committee: Slice = {
     (await import('./meeting/invitation.paper.ts')).invitation,
     (await import('./resolution/resolution-letter.page.ts')).resolutionLetter,
   ],
+  dispatches: {
+    [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingMail,
+    [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionMail,
+  },
   jobs: {
     [followSeatsJob]: later(async () => (await import('./committee/member-access.actions.ts')).followSeats),
     'committee.keep-sent-minutes': later(async () => (await import('./minutes/keep-sent.ts')).keepSentMinutes),

@@ -30,6 +30,7 @@ export const control: Slice = {
   judged: [judgedReport, judgedPlan],
   calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./my-work.ts')).tasks),
+  monday: later(async () => (await import('./plan/monday.ts')).mondayNews),
   panels: async (parts, caller, of, lang) =>
     of.subject === dutySubject ? (await import('./overview.page.ts')).yearPanels(parts, caller, of, lang) : [],
   live: Object.fromEntries(live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])])),

@@ -65,6 +65,7 @@ export const damrongtham: Slice = {
   calendar: {deadline: plainDeadline},
   discreet: true,
   tiles: link.linkTiles,
+  monday: link.linkMonday,
   tasks: async (...asked) =>
     (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),
   disposes: {
@@ -73,6 +74,7 @@ export const damrongtham: Slice = {
   },
   jobs: link.linkJobs,
   papers: link.linkPapers,
+  dispatches: link.linkDispatches,
   sends: async () => [
     ...(await counter.sends()),
     await link.linkLetter(),

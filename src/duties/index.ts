@@ -58,6 +58,7 @@ export const duties: Slice = {
         : plainDeadline(task),
   },
   tiles: later(async () => (await import('./my-work.ts')).laggingTiles),
+  monday: later(async () => (await import('./my-work.ts')).mondayNews),
   tasks: async (...asked) =>
     (await Promise.all([itemTasks(...asked), adviceTasks(...asked), openness.tasks(...asked)])).flat(),
   firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),

@@ -1,5 +1,6 @@
 // Items wait for their owners; those that are late or have none, for who keeps the year.
 import {canSome} from '../platform/access/ability.ts'
+import {asText, type MondayNews} from '../platform/monday/monday.ts'
 import type {Parts, Task, Tile} from '../platform/slice.ts'
 import type {Caller} from '../platform/work.ts'
 import {itemAddress, itemSubject} from './duty.ts'
@@ -21,4 +22,17 @@ export async function laggingTiles({db, clock}: Parts, {ability}: Caller): Promi
   if (!canSome(ability, 'keep', itemSubject)) return []
   const {length: count} = await lagging(db, ability, 'keep', clock.today())
   return count > 0 ? [{label: {key: 'duty.tile'}, count, href: lateAddress, tone: 'due'}] : []
+}
+
+export async function mondayNews({db, clock}: Parts, {ability}: Caller): Promise<MondayNews[]> {
+  if (!canSome(ability, 'read', itemSubject)) return []
+  const today = clock.today()
+  const lines = (await lagging(db, ability, 'read', today))
+    .filter(({dueOn}) => dueOn !== null && dueOn < today)
+    .map(({id, code, title, dueOn}) => ({
+      text: asText(`${code} ${title}`),
+      note: {key: 'monday.day', values: {day: dueOn ?? ''}},
+      href: itemAddress(id),
+    }))
+  return [{part: 'late', count: lines.length, list: 'monday.list.duties', href: lateAddress, lines}]
 }

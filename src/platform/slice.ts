@@ -10,6 +10,7 @@ import type {CalendarSource} from './calendar/entry.ts'
 import type {Config} from './config.ts'
 import type {Reader} from './db/database.ts'
 import type {PaperKind} from './decision/paper.ts'
+import type {Dispatching} from './dispatch/dispatch.ts'
 import type {Disposable} from './disposal/disposable.ts'
 import type {PaperForm} from './documents/index.ts'
 import type {State} from './http/context.ts'
@@ -19,6 +20,7 @@ import type {Router} from './http/router.ts'
 import type {JobRunner} from './jobs/job.ts'
 import type {LivePage} from './live-page.ts'
 import type {Lang} from './messages/index.ts'
+import type {MondayNews, Week} from './monday/monday.ts'
 import type {Message} from './refusal.ts'
 import type {JudgedRecord, JudgedSubject} from './rules/judged.ts'
 import type {Certainty, Parameters} from './rules/rule.ts'
@@ -200,6 +202,8 @@ export type Slice = {
   calendar?: CalendarSource
   /** Notices say of all its tiles and tasks only that something waits. */
   discreet?: true
+  /** What it has for the governor's Monday page. */
+  monday?(parts: Parts, caller: Caller, week: Week): Promise<MondayNews[]>
   /** The name of the agency where the caller works; null for the people of the provincial office. */
   agencyOf?(parts: Parts, caller: Caller): Promise<string | null>
   jobs?: Record<string, JobRunner>
@@ -213,6 +217,8 @@ export type Slice = {
   papers?: Record<string, () => Promise<PaperKind>>
   /** Papers that go out and are kept as they were. */
   sends?(): Promise<PaperForm[]>
+  /** By the name of their record in abilities. */
+  dispatches?: Record<string, () => Promise<Dispatching>>
   /** Tables that it takes, by kind. @throws Refusal when the caller may not send such a one now */
   tables?: Record<string, (parts: Parts, caller: Caller, about: About) => Promise<Intake>>
   /** Records that it can destroy, by their kind in `rules/parameters/retention.json`. */

@@ -1,3 +1,12 @@
 import type {May} from './addresses.ts'
 
-export const dispatchAddresses: Record<string, May> = {}
+const governs: May = ['governor', 'deputy-governor']
+const sends: May = ['chief-auditor', 'auditor', 'auditor-2', 'secretary', 'centre-head', 'centre-officer']
+
+export const dispatchAddresses: Record<string, May> = {
+  'GET /monday': governs,
+  'GET /monday/print': governs,
+  'POST /monday/mail': governs,
+  'GET /dispatch/:subject/:id/:paper': sends,
+  'POST /dispatch/:subject/:id/:paper': sends,
+}

@@ -1,11 +1,12 @@
 // Links follow what becomes of their matter and of their agency, whoever changes these.
 import {directoryOn, type Successor, successorOf} from '../../personnel/index.ts'
+import {forgetDispatches} from '../../platform/dispatch/forget.store.ts'
 import type {Recorded, Work} from '../../platform/work.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
 import {enter, lockLink, restand} from './held.ts'
 import {leftBehind, links, linksOf, originOf, withClosedAgencies} from './link.store.ts'
-import {isLive, isSameBody} from './link.ts'
+import {isLive, isSameBody, linkSubject} from './link.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
 
 const atOnce = 500
@@ -24,7 +25,10 @@ async function followMatter(work: Work, id: string): Promise<void> {
     return restand(work, matter.id)
   }
   if (isOpen(matter)) return
-  if (matter.state === 'handed-over') return stop(work, link, 'matter-ended', {past: 1, hidden: 1})
+  if (matter.state === 'handed-over') {
+    await forgetDispatches(work.db, linkSubject, [link.id])
+    return stop(work, link, 'matter-ended', {past: 1, hidden: 1})
+  }
   if (matter.state === 'joined' && matter.joinedToId !== null) return moveTo(work, link, matter.joinedToId)
   return stop(work, link, matter.outcome === 'withdrawn' ? 'matter-withdrawn' : 'matter-ended', {past: 1})
 }

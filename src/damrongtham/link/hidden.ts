@@ -1,6 +1,7 @@
 // A third person's data is hidden in the letters of a matter and in their answers too.
 
 import {withdrawPaper} from '../../platform/decision/index.ts'
+import {stopDispatches} from '../../platform/dispatch/forget.store.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {entries, entriesOf, links, linksOf} from './link.store.ts'
@@ -13,6 +14,7 @@ export async function hideInLinks(work: Work, matterId: string, hide: (text: str
     const touched = (await entriesOf(work.db, [link.id])).filter(({words}) => words !== null && hide(words) !== words)
     for (const entry of touched) await entries.update(work, entry, {words: hide(entry.words ?? '')})
     if (touched.length === 0 && !differs(link, text)) continue
+    if (differs(link, text)) await stopDispatches(work.db, link.id)
     const comesBack = link.state === 'proposed' && differs(link, text)
     if (comesBack) await withdrawPaper(work, linkSubject, link.id)
     await links.change(work, link, {...text, ...(comesBack && {state: 'returned' as const})}, 'hidden')

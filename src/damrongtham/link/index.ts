@@ -19,6 +19,10 @@ export const linkListeners: Listener[] = [
 
 export const linkPapers = {[linkPaper]: async () => (await import('./letter.paper.ts')).proposedLetter}
 
+export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
+
+export const linkMonday = later(async () => (await import('./monday.ts')).mondayNews)
+
 export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
 
 export const linkPanels: PanelsFor = async (parts, caller, of, lang) =>

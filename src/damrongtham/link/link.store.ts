@@ -189,6 +189,14 @@ export const liveCounts = (db: Reader, ability: Ability, today: Day) =>
     .groupBy('state')
     .execute()
 
+export const overdueByAgency = (db: Reader, ability: Ability, today: Day) =>
+  onShelf(seen(db, ability), 'overdue', today)
+    .select(({fn}) => ['agencyName as agency', fn.countAll<number>().as('late')])
+    .groupBy('agencyName')
+    .orderBy('late', 'desc')
+    .orderBy('agencyName')
+    .execute()
+
 /** What was given up before it went out binds nobody. */
 export function judgedLinks(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
   const query = db

@@ -10,6 +10,7 @@ export const perPage = 50
 const listed = [
   'decision.id',
   'decision.matter',
+  'decision.subjectId',
   'decision.title',
   'decision.state',
   'decision.unitId',

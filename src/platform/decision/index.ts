@@ -1,5 +1,6 @@
 // Papers submitted for decision: the same way for plans, orders, reports and minutes.
 import {canSome} from '../access/ability.ts'
+import {later} from '../later.ts'
 import type {Slice, Tile} from '../slice.ts'
 import {abilities} from './abilities.ts'
 import {decisionsAddress} from './decision.ts'
@@ -59,6 +60,7 @@ export const decision: Slice = {
   abilities,
   records,
   tiles,
+  monday: later(async () => (await import('./inbox.monday.ts')).mondayNews),
   nav: [
     {
       label: 'decision.nav',

@@ -102,6 +102,8 @@ export type PaperKind = {
   draw(db: Reader, subjectId: string, names?: Paper['names']): Promise<Paper | null>
   /** The mark at the top and bottom of each page that is printed of it: ลับ. */
   secrecy?: string
+  /** Where only some of its records are secret: whether this one is. */
+  isSecret?(db: Reader, subjectId: string): Promise<boolean>
   /** Its print page, which is kept when the paper is approved or noted. */
   printed?: PaperForm
   /** What has changed in the record since the paper was approved or noted. It stands beside the paper. */

@@ -1,5 +1,6 @@
 // What the platform keeps of a record goes when the record is destroyed.
 import {inBatches} from '../db/batches.ts'
+import {forgetDispatches} from '../dispatch/forget.store.ts'
 import {deleteFiles} from '../files/file.store.ts'
 import type {Work} from '../work.ts'
 
@@ -62,6 +63,7 @@ async function wipeSome(work: Work, subject: string, ids: string[]): Promise<voi
   // the database lets a paper go only when its event is there
   await work.flush()
 
+  await forgetDispatches(db, subject, ids)
   await inBatches(files, (some) => deleteFiles(db, some))
   await inBatches(papers, (some) => db.deleteFrom('issuedPaper').where('id', 'in', some).execute())
   await inBatches(payloads, (some) => db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())

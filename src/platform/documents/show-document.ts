@@ -86,7 +86,7 @@ function addressWith({path, querystring}: Ctx, changes: Record<string, string | 
 const mostLetters = 100
 
 /** A file name without characters that file systems refuse. */
-const fileName = (title: string): string =>
+export const fileName = (title: string): string =>
   `${title
     .replace(/[\\/:*?"<>|\p{Cc}]+/gu, '-')
     .slice(0, mostLetters)

@@ -22,6 +22,8 @@ export const nightly = [
   'integrity.guard',
   'integrity.follow-members',
   'damrongtham.remind',
+  'dispatch.follow',
+  'monday.mail',
   'compliance.check-all',
   'search.index',
   'backup.make',

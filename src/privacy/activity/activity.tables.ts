@@ -43,6 +43,8 @@ export const ownActivities = {
     mail: never,
     mail_address: himself,
     decision: never,
+    dispatch: never,
+    monday_wish: himself,
   },
   performance: {
     appraisal: {subject: 'AppraisalResult', by: 'appraisalId'},

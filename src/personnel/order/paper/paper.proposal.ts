@@ -21,6 +21,7 @@ import {joined, newPost} from './paper.page.ts'
 export const orderPaper: PaperKind = {
   label: 'order.one',
   subject: 'Order',
+  isSecret: async (db, id) => (await orderById(db, id))?.secret === 1,
   routes: [
     {id: 'governor', label: 'order.route.governor', steps: [{office: 'governor', kind: 'decision'}]},
     {

@@ -1,0 +1,46 @@
+// The Service Link letter by mail: always without the informant, whom the agency reads on the page, on record.
+import {can} from '../../platform/access/ability.ts'
+import {holdersOver} from '../../platform/dispatch/dispatch.store.ts'
+import type {Dispatching, Outgoing} from '../../platform/dispatch/dispatch.ts'
+import {issuedEnclosure, lastEdition} from '../../platform/documents/enclosure.ts'
+import {translator} from '../../platform/messages/index.ts'
+import {petitionerOf} from '../matter/matter.store.ts'
+import {identityOf} from '../matter/petitioner.ts'
+import {givesAway} from './letter.ts'
+import {links, originOf} from './link.store.ts'
+import {isWithAgency, linkAddress, linkPaper, linkSubject} from './link.ts'
+
+const thai = translator('th')
+
+export const linkMail: Dispatching = {
+  async papers(parts, {ability}, id) {
+    const {db, keys} = parts
+    const link = await links.one(db, ability, id)
+    if (!link?.sentOn || !can(ability, 'keep', linkSubject, link)) return []
+    const label = thai('dispatch.paper.link', {letter: link.letter ?? ''})
+    const paper: Outgoing = {
+      name: 'letter',
+      label,
+      edition: await lastEdition(db, linkPaper, id),
+      unitId: link.unitId,
+      back: linkAddress(id),
+      over: !isWithAgency(link),
+      help: 'dispatch.help.link',
+      recipients: async () =>
+        link.agencyId === null
+          ? [{name: link.agencyName, accountId: null}]
+          : holdersOver(parts, ['centre-contact', 'unit-head'], link.agencyId),
+      async contentFor(reader) {
+        if (reader && !can(reader, 'open', linkSubject, link)) return null
+        // the petitioner may have been entered or corrected after the letter was written
+        const origin = await originOf(db, link)
+        const identity = identityOf(keys, await petitionerOf(db, origin.id))
+        const safe = (text: string) => (identity && givesAway(text, identity) ? thai('print.withheld') : text)
+        const fill = {title: safe(link.title), what: safe(link.what), spot: safe(link.spot ?? '')}
+        const {main} = await issuedEnclosure(db, linkPaper, id, {fill})
+        return {subject: label, enclosures: [{title: label, main}], href: linkAddress(id)}
+      },
+    }
+    return paper.edition > 0 ? [paper] : []
+  },
+}

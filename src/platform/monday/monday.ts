@@ -1,0 +1,98 @@
+// The governor's Monday page: what slices tell for it, and how much of that one sheet holds.
+import {lengthOf} from '../documents/column-widths.ts'
+import type {Translate} from '../messages/index.ts'
+import type {Message} from '../refusal.ts'
+import type {Day} from '../thai/day.ts'
+
+export const mondayParts = ['sign', 'late', 'risks', 'meetings'] as const
+
+/** Today and the six days after it. */
+export type Week = {from: Day; to: Day}
+
+/** `count`: how many things it stands for, if not one. `note` is a few letters: a day, a number. */
+export type MondayLine = {text: Message; note: Message; href: string; count?: number}
+
+/** `count` things in all, in the list at `href`, whose name is the message `list`. The gravest `lines` come first. */
+export type MondayNews = {
+  part: (typeof mondayParts)[number]
+  count: number
+  list: string
+  href: string
+  lines: MondayLine[]
+}
+
+/** What an A4 holds below its headings, in lines of a table, and in letters of such a line. */
+export const mostLines = 18
+const lineLetters = 42
+
+export const asText = (text: string): Message => ({key: 'monday.text', values: {text}})
+
+/** A line for each agency with things that are late. */
+export const lateByAgency = (
+  list: string,
+  href: string,
+  agencies: readonly {agency: string; count: number; href: string}[],
+): MondayNews => ({
+  part: 'late',
+  count: agencies.reduce((sum, {count}) => sum + count, 0),
+  list,
+  href,
+  lines: agencies.map(({agency, count, href}) => ({
+    text: {key: 'monday.of', values: {list, of: agency}},
+    note: {key: 'monday.count', values: {count}},
+    href,
+    count,
+  })),
+})
+
+/** The first of each list, then the second of each. */
+const inTurns = <T>(lists: readonly T[][]): T[] =>
+  Array.from({length: mostLines}, (_, at) => lists.flatMap((list) => list.slice(at, at + 1))).flat()
+
+/** In Thai letters, of which the widest Latin ones take nearly two. */
+const widthOf = (text: string): number => lengthOf(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
+
+/** At most two lines, with room for a word that is carried over. */
+function clipped(text: string): string {
+  const letters = [...text.replace(/\s+/g, ' ').matchAll(/.\p{Mn}*/gu)].map(([letter]) => letter)
+  let [taken, width] = [0, 0]
+  for (const letter of letters) {
+    width += widthOf(letter)
+    if (width > 2 * lineLetters - 8) return `${letters.slice(0, taken).join('')}…`
+    taken += 1
+  }
+  return letters.join('')
+}
+
+/** The four parts, which take lines in turns until the sheet is full. Each keeps one for 'none' or 'and n more'. */
+export function fitted(news: readonly MondayNews[], t: Translate) {
+  const say = ({key, values}: Message) => t(key, values)
+  const parts = mondayParts.map((part) => {
+    const own = news.filter((each) => each.part === part && each.count > 0)
+    const lines = inTurns(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
+      const label = say(text)
+      return {part, label, short: clipped(label), note: say(note), href, count}
+    })
+    return {part, own, lines}
+  })
+  let room = mostLines - parts.length
+  const shown = new Set(
+    inTurns(parts.map(({lines}) => lines)).filter(({short}) => {
+      room -= widthOf(short) > lineLetters ? 2 : 1
+      return room >= 0
+    }),
+  )
+  return parts.map(({part, own, lines}) => {
+    const count = own.reduce((sum, each) => sum + each.count, 0)
+    const items = lines.filter((line) => shown.has(line))
+    const more = count - items.reduce((sum, each) => sum + each.count, 0)
+    return {
+      part,
+      count,
+      heading: t(`monday.part.${part}`, {count}),
+      items: items.map(({label, short, note, href}) => ({label, short, note, href, tone: 'neutral'})),
+      rest: count === 0 ? t('layout.none') : more > 0 ? t('monday.more', {count: more}) : null,
+      lists: more > 0 ? own.map(({list, href}) => ({label: t(list), href})) : [],
+    }
+  })
+}

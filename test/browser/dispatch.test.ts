@@ -1,0 +1,45 @@
+import test, {type ExecutionContext} from 'ava'
+import {sessionCookie} from '../../src/platform/identity/who.ts'
+import {asText, mondayParts} from '../../src/platform/monday/monday.ts'
+import type {Client} from '../support/app.ts'
+import {heldMeeting} from '../support/meetings.ts'
+import {person} from '../support/people.ts'
+import {giveAddress, withMail} from '../support/smtp.ts'
+import {browserOfAll} from './browser.ts'
+
+async function pageOf(t: ExecutionContext, {url, cookie}: Client) {
+  const context = await (await browserOfAll()).newContext({baseURL: url, locale: 'th-TH'})
+  t.teardown(() => context.close())
+  await context.addCookies([{name: sessionCookie, value: cookie?.slice(sessionCookie.length + 1) ?? '', url}])
+  return context.newPage()
+}
+
+test.serial(
+  'the secretary mails an invitation and learns of a refused address; a full Monday page prints on one sheet',
+  async (t) => {
+    const {parts, secretary, meeting, members, unitId} = await heldMeeting(t, {there: 0})
+    const smtp = await withMail(t, parts)
+    smtp.refuse.set('typo@example.go.th', 550)
+    await giveAddress(parts, members[0]?.accountId ?? '', 'chair@example.go.th')
+    const page = await pageOf(t, secretary)
+    await page.goto(meeting)
+    await page.getByRole('link', {name: 'ส่งทางอีเมล: หนังสือเชิญประชุม'}).click()
+    await page.getByLabel('อีเมลของผู้รับที่ไม่มีในรายชื่อ').fill('typo@example.go.th')
+    await page.getByRole('button', {name: 'ส่งอีเมล'}).click()
+    await page.getByText('กำลังส่งอีเมล').waitFor()
+    t.like(await smtp.deliver(), [{rcpt: 'chair@example.go.th'}])
+    await page.goto('/')
+    await page.getByRole('link', {name: 'ส่งหนังสือทางอีเมลไม่สำเร็จ'}).click()
+    t.regex(await page.locator('#dispatch').innerText(), /ส่งออกแล้ว 1 ราย[\s\S]*ไม่รับที่อยู่นี้/)
+
+    const governor = await pageOf(t, secretary.as((await person(parts, {roles: ['governor'], unitId})).cookie))
+    const {slices} = parts
+    for (const text of ['สั้น', 'รายงานผลการตรวจสอบ '.repeat(40)]) {
+      const lines = Array(99).fill({text: asText(text), note: asText('28 เม.ย. 2570'), href: '/'})
+      const news = mondayParts.map((part) => ({part, count: 99, list: 'monday.list.papers', href: '/', lines}))
+      parts.slices = [...slices, {name: 'much', monday: async () => news}]
+      await governor.goto('/monday/print')
+      t.regex((await governor.pdf({preferCSSPageSize: true})).toString('latin1'), /\/Count 1\b/)
+    }
+  },
+)
