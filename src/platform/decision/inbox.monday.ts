@@ -13,7 +13,7 @@ export const mondayNews: NonNullable<Slice['monday']> = async ({db, slices}, {ab
   const isSecret = (matter: string, id: string) => kinds.get(matter)?.secrecy ?? kinds.get(matter)?.isSecret?.(db, id)
   const lines = rows.slice(0, mostLines).map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({
     text: (await isSecret(matter, subjectId)) ? {key: 'monday.secret'} : asText(title),
-    note: {key: 'monday.day', values: {day: sinceOn ?? proposedOn}},
+    note: {key: 'monday.since', values: {day: sinceOn ?? proposedOn}},
     href: decisionAddress(id),
   }))
   return [{part: 'sign', count, list: 'monday.list.papers', href: decisionsAddress, lines: await Promise.all(lines)}]

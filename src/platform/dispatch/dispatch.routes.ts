@@ -73,9 +73,11 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     },
   ]
   const {label, edition, back, help} = paper
+  const kind = parts.slices.find(({records}) => records?.[of.subject])?.records?.[of.subject]
+  const record = (await kind?.names?.(parts.db, [of.id], ctx.state.lang))?.get(of.id) ?? label
   const place = {
     title: t('dispatch.title'),
-    above: [{label, href: back}],
+    above: [{label: record, href: back}],
     lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,
     verb: t('dispatch.send'),
     action: dispatchAddress(of, name),

@@ -23,7 +23,7 @@ export type MondayNews = {
 
 /** What an A4 holds below its headings, in lines of a table, and in letters of such a line. */
 export const mostLines = 18
-const lineLetters = 42
+const lineLetters = 40
 
 export const asText = (text: string): Message => ({key: 'monday.text', values: {text}})
 
@@ -90,8 +90,14 @@ export function fitted(news: readonly MondayNews[], t: Translate) {
       part,
       count,
       heading: t(`monday.part.${part}`, {count}),
-      items: items.map(({label, short, note, href}) => ({label, short, note, href, tone: 'neutral'})),
-      rest: count === 0 ? t('layout.none') : more > 0 ? t('monday.more', {count: more}) : null,
+      items: items.map(({label, short, note, href}) => ({
+        label,
+        short,
+        note,
+        href,
+        tone: part === 'late' || part === 'sign' ? 'attention' : 'info',
+      })),
+      rest: count === 0 ? t('monday.none') : more > 0 ? t('monday.more', {count: more}) : null,
       lists: more > 0 ? own.map(({list, href}) => ({label: t(list), href})) : [],
     }
   })

@@ -17,7 +17,11 @@ const newsOf = (part: MondayNews['part'], texts: string[]): MondayNews => ({
   count: texts.length,
   list: 'monday.list.papers',
   href: '/',
-  lines: texts.map((text) => ({text: asText(text), note: {key: 'monday.day', values: {day: '2027-04-28'}}, href: '/'})),
+  lines: texts.map((text) => ({
+    text: asText(text),
+    note: {key: 'monday.since', values: {day: '2027-04-28'}},
+    href: '/',
+  })),
 })
 
 onceOf(test)('each thing is shown or counted among the more, and no part is crowded out', (t) => {
