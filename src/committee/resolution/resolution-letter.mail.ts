@@ -30,7 +30,7 @@ export const resolutionMail: Dispatching = {
         back: itemAddress({id: resolution.itemId, meetingId: resolution.meetingId}),
         secret: resolution.secrecy !== 'open' || isInquiry({committeeKind}),
         async recipients() {
-          const unit = await unitNamed(db, row.concerned)
+          const unit = await unitNamed(db, row.concerned ?? row.addressee)
           if (!unit) return [{name: row.addressee, accountId: null}]
           return holdersOver(parts, unit.kind === 'province' ? ['governor'] : ['unit-head', 'head-of-office'], unit.id)
         },
