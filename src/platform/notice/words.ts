@@ -11,11 +11,11 @@ const areas = {th: once(() => readAreas('th')), en: once(() => readAreas('en'))}
 const messageAt = (key: string, lang: Lang): unknown =>
   key.split('.').reduce<unknown>((tree, name) => (tree as Tree)?.[name], areas[lang]())
 
-/** A label with dots where its values would stand. */
+/** A label up to its first value. */
 function bare(key: string, lang: Lang): string {
   const message = messageAt(key, lang) ?? messageAt(`${key}_other`, lang)
   if (typeof message !== 'string') return ''
-  return message.replace(/(\s*(\$t\([^)]*\)|\{\{[^}]*\}\}))+/g, ' …').replace(/^[\s…:·]+|[\s…:·]+$/g, '')
+  return message.replace(/\s*(\$t\(|\{\{).*/s, ' …').replace(/(^|[:·]) …$/, '')
 }
 
 export function wordsOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): string {

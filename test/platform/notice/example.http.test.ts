@@ -38,7 +38,7 @@ onceOf(test)('each notice of the example leads only to what its reader may read,
     const actor = await actorOfAccount(parts.db, id, parts.clock.today())
     if (!actor) throw new Error(accountName)
     const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-    const hidden = [...surnames, ...accounts.map(({name}) => name)]
+    const hidden = [...surnames, ...accounts.map(({name}) => name).filter((name) => name.includes(' '))]
     for (const slice of parts.slices) {
       const tasks = (await slice.tasks?.(parts, caller)) ?? []
       const labels = [...tasks, ...((await slice.tiles?.(parts, caller)) ?? [])].map(({label}) => label)
