@@ -16,6 +16,7 @@ import {decision} from './platform/decision/index.ts'
 import {dispatch} from './platform/dispatch/index.ts'
 import {documents} from './platform/documents/index.ts'
 import {exports} from './platform/exports/index.ts'
+import {factor} from './platform/factor/index.ts'
 import {files} from './platform/files/index.ts'
 import {health} from './platform/health/index.ts'
 import {identity} from './platform/identity/index.ts'
@@ -41,6 +42,7 @@ export const slices: Slice[] = [
   home,
   identity,
   signOn,
+  factor,
   mandates,
   decision,
   documents,

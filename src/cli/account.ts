@@ -1,18 +1,23 @@
+import {z} from 'zod'
 import {unitNamed} from '../personnel/index.ts'
 import {type Role, roles} from '../platform/access/actor.ts'
+import {resetFactor} from '../platform/factor/index.ts'
+import {requiredText} from '../platform/http/fields.ts'
 import {readForm} from '../platform/http/read-form.ts'
 import {accountIdOf, grantRole, linkFor, makeAccount, newAccount, scopeKindOf} from '../platform/identity/index.ts'
 import {inWork} from '../platform/work.ts'
-import {answer, type Command, type Exit, readArgs, readDay, WrongUse, withParts} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, WrongUse, withParts, words} from './command.ts'
 
 export const account: Command = {
   usage: {
     'account add NAME --called "SHOWN NAME" [--lang th|en]': 'accountAdd',
     'account grant NAME --role ROLE [--unit UNIT] [--from DAY] [--to DAY] [--why "REASON"]': 'accountGrant',
+    'account reset-factor NAME --why "REASON"': 'accountResetFactor',
   },
   async run([verb, ...args]) {
     if (verb === 'add') return add(args)
     if (verb === 'grant') return grant(args)
+    if (verb === 'reset-factor') return reset(args)
     throw new WrongUse('incomplete', {command: 'account'})
   },
 }
@@ -60,6 +65,21 @@ function grant(args: string[]): Promise<Exit> {
     answer(values.json, {grant: id, account: name, role, unit: unit?.name ?? null}, () => [
       `${name}: ${role} ${unit?.name ?? ''}`,
     ])
+    return 0
+  })
+}
+
+/** For whoever has lost his second factor and has no administrator to turn to. Powerful roles need a second person. */
+function reset(args: string[]): Promise<Exit> {
+  const {positionals, values} = readArgs(args, {why: {type: 'string'}})
+  const [name] = positionals
+  if (name === undefined) throw new WrongUse('incomplete', {command: 'account'})
+  const {why} = readForm(z.object({why: requiredText(2000)}), {why: values.why ?? ''})
+  return withParts<Exit>(async (parts, caller) => {
+    const accountId = await accountIdOf(parts.db, name)
+    if (!accountId) throw new WrongUse('noAccount', {name})
+    const {waits} = await inWork(parts, caller, (work) => resetFactor(parts, work, accountId, why))
+    answer(values.json, {account: name, waits}, () => [words(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
     return 0
   })
 }

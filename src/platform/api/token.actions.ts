@@ -1,3 +1,4 @@
+import {lacksDemandedFactor} from '../factor/factor.store.ts'
 import {accountById} from '../identity/account.store.ts'
 import {changedHands} from '../identity/hands.ts'
 import {hashToken, newToken} from '../identity/session.store.ts'
@@ -14,13 +15,15 @@ export type MadeToken = {id: string; secret: string}
 
 /**
  * People make tokens only for themselves. One from the command line stands on its owner's first page until he has seen it.
- * @throws Refusal forbidden; conflict: the account is closed, or has enough of them
+ * @throws Refusal forbidden; conflict: the account is closed, has enough of them, or lacks a second factor that is due
  */
 export async function makeToken(work: Work, parts: Parts, accountId: string, given: TokenInput): Promise<MadeToken> {
   const owner = await accountById(work.db, accountId)
   if (!owner) throw notFound()
   if (owner.closedAt !== null) throw conflict('identity.account.closedAlready')
   if ((await liveTokensOf(work.db, accountId, work.today)).length >= mostTokens) throw conflict('token.tooMany')
+  if (work.actor.accountId === accountId && (await lacksDemandedFactor(work.db, accountId, work.today)))
+    throw conflict('factor.problem.demanded')
   const secret = tokenPrefix + newToken()
   const id = await tokens.add(
     work,

@@ -15,6 +15,8 @@ export type State = {
   lang: Lang
   caller: Caller
   account: SignedIn | null
+  /** The id of a session that has yet to pass the second factor. Until then nobody is signed in. */
+  sessionAtGate?: string
   /** The fields that were sent; a field sent several times is a list. */
   body: Record<string, string | string[]>
   uploads: Upload[]

@@ -49,7 +49,8 @@ const newLink = (work: Work, accountId: string, token: string) => ({
   version: 1,
 })
 
-async function secondPerson(
+/** Whether taking over this account needs a second person, and who may be that. */
+export async function secondPerson(
   work: Work,
   accountId: string,
 ): Promise<Pick<AccountLinkTable, 'awaitsSecond' | 'confirmRole' | 'waived'>> {

@@ -1,4 +1,5 @@
 import {can} from '../access/ability.ts'
+import {factorCard} from '../factor/reset.page.ts'
 import type {Ctx} from '../http/context.ts'
 import {formModel} from '../http/form.ts'
 import {confirmButton} from '../http/form-page.ts'
@@ -55,6 +56,7 @@ export async function accountPage(ctx: Ctx, parts: Parts, account: Account) {
     current: rows.filter(({over}) => !over),
     past: rows.filter(({over}) => over),
     links: await linkRows(parts, id, t),
+    factor: await factorCard(parts, id, may.link, t),
     history: await recordHistory(
       db,
       [['Account', id], ...grants.map((grant): [string, string] => ['RoleGrant', grant.id])],

@@ -1,4 +1,6 @@
 import {canSome} from '../access/ability.ts'
+import {resetAddress} from '../factor/factor.ts'
+import {resetsToConfirm} from '../factor/reset.store.ts'
 import type {Ctx} from '../http/context.ts'
 import {type FieldDefinition, formModel} from '../http/form.ts'
 import type {Given} from '../http/form-route.ts'
@@ -22,9 +24,10 @@ export async function confirmationsPage(ctx: Ctx, parts: Parts) {
   const t = wordsFor(ctx)
   const grants = await grantRows(parts, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
   const links = await linksToConfirm(db, ability, clock.now())
+  const resets = await resetsToConfirm(db, ability, clock.now())
   const names = await accountNames(
     db,
-    links.flatMap(({accountId, createdBy}) => [accountId, createdBy]),
+    [...links, ...resets].flatMap(({accountId, createdBy}) => [accountId, createdBy]),
   )
   const items = [
     ...grants.map((grant) => ({
@@ -42,6 +45,14 @@ export async function confirmationsPage(ctx: Ctx, parts: Parts) {
       where: null,
       by: nameOf(names, link.createdBy, t),
       at: link.createdAt,
+    })),
+    ...resets.map((reset) => ({
+      kind: 'factor-reset',
+      href: resetAddress(reset.id),
+      what: t('factor.reset.sentence', {name: nameOf(names, reset.accountId, t)}),
+      where: null,
+      by: nameOf(names, reset.createdBy, t),
+      at: reset.createdAt,
     })),
   ].sort((a, b) => (a.at < b.at ? -1 : 1))
   return {

@@ -29,7 +29,7 @@ async function signInAs(ctx: Ctx, parts: Parts, accountName: string): Promise<vo
   const account = await accountToSignIn(parts.db, accountName)
   if (!account || account.closedAt) throw notFound()
   const signed = await inWork(parts, asOwner(ctx.state.caller, account), (work) =>
-    startSession(parts, work, account, browserOf(ctx)),
+    startSession(parts, work, account, browserOf(ctx), {gated: false}),
   )
   giveSession(ctx, parts.config, signed)
 }

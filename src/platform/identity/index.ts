@@ -1,6 +1,7 @@
 // Who people are: accounts, signing in, sessions, and the roles they are given.
 import {canSome} from '../access/ability.ts'
 import {hasRole} from '../access/actor.ts'
+import {resetsToConfirm} from '../factor/reset.store.ts'
 import type {Slice, Tile} from '../slice.ts'
 import {tilesOf} from '../tiles.ts'
 import {abilities} from './abilities.ts'
@@ -32,11 +33,12 @@ export {confirmSetupCode} from './setup.actions.ts'
 const confirmationsTile = async (...[parts, caller]: Parameters<NonNullable<Slice['tiles']>>): Promise<Tile[]> => {
   const {ability} = caller
   if (!canSome(ability, 'confirm', 'RoleGrant')) return []
-  const [grants, links] = await Promise.all([
+  const waiting = await Promise.all([
     grantsToConfirm(parts.db, ability, parts.clock.today()),
     linksToConfirm(parts.db, ability, parts.clock.now()),
+    resetsToConfirm(parts.db, ability, parts.clock.now()),
   ])
-  const count = grants.length + links.length
+  const count = waiting.flat().length
   if (count === 0) return []
   return [
     {label: {key: 'identity.confirmation.tile'}, count, href: '/accounts/confirmations', tone: 'due', notice: 'decide'},

@@ -23,8 +23,10 @@ export const browserOf = (ctx: Ctx): Browser => ({
   marks: ctx.cookies.get(knownDeviceCookie),
 })
 
+export const giveToken = (ctx: Ctx, config: Config, token: string) => giveCookie(ctx, config, sessionCookie, token)
+
 export function giveSession(ctx: Ctx, config: Config, {token, marks}: SignedIn): void {
-  giveCookie(ctx, config, sessionCookie, token)
+  giveToken(ctx, config, token)
   giveMarks(ctx, config, marks)
 }
 

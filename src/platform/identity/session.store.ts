@@ -31,7 +31,7 @@ const later = (now: string, hours: number) => new Date(Date.parse(now) + hours *
 /** Opens a session and returns the token for its cookie, which is stored nowhere. */
 export async function openSession(
   db: Kysely<Database>,
-  session: {accountId: string; now: string; address: string; agent: string},
+  session: {accountId: string; now: string; address: string; agent: string; atGate?: boolean},
 ): Promise<string> {
   const token = newToken()
   const {accountId, now, address, agent} = session
@@ -43,6 +43,7 @@ export async function openSession(
       accountId,
       createdAt: now,
       lastSeenAt: now,
+      awaitsSecond: session.atGate ? 1 : 0,
       address,
       agent: agent.slice(0, 255).trimEnd(),
     })
@@ -62,6 +63,7 @@ const sessionsByHash = keptQuery((db: Reader, {today, ...hashes}: Asked) =>
       'session.id as sessionId',
       'session.lastSeenAt',
       'session.createdAt',
+      'session.awaitsSecond',
       'account.id',
       'account.name',
       'account.lang',

@@ -1,5 +1,6 @@
 import {buildAbility} from '../access/ability.ts'
 import {blindIndex} from '../encryption.ts'
+import {stopsAtGate} from '../factor/factor.store.ts'
 import {Refusal} from '../refusal.ts'
 import type {Parts} from '../slice.ts'
 import type {Caller, Work} from '../work.ts'
@@ -85,16 +86,21 @@ export const asOwner = (caller: Caller, {id, name, officialId}: Omit<Owner, 'pas
   return {...caller, actor, ability: buildAbility([], actor, new Map())}
 }
 
-/** Starts a session with a new token, replacing the one the browser had, and records it in the trail. */
+/**
+ * Starts a session with a new token, replacing the one the browser had, and records it in the trail. Where a second
+ * factor is due, the session can do nothing until it has passed.
+ */
 export async function startSession(
   parts: Pick<Parts, 'keys'>,
   work: Work,
   owner: Owner,
   {agent, sessionToken, marks}: Browser,
+  {gated = true} = {},
 ): Promise<SignedIn> {
   if (sessionToken) await endSessionOf(work.db, sessionToken)
   const {now, caller} = work
-  const token = await openSession(work.db, {accountId: owner.id, now, address: caller.address ?? '', agent})
+  const atGate = gated && (await stopsAtGate(work.db, owner.id, work))
+  const token = await openSession(work.db, {accountId: owner.id, now, address: caller.address ?? '', agent, atGate})
   await changeOwn(work.db, owner.id, {lastSignInAt: now})
   work.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: owner.id})
   return {token, marks: withMark(parts.keys, marks, owner), accountId: owner.id}

@@ -1,3 +1,4 @@
+import {addresses, leadingTo} from '../factor/factor.ts'
 import type {Ctx} from '../http/context.ts'
 import {doorsOf} from '../http/doors.ts'
 import {type FieldDefinition, formModel} from '../http/form.ts'
@@ -21,6 +22,8 @@ export function signInRoutes(router: Routes, parts: Parts): void {
     path: '/sign-in',
     show: async (ctx, given) => {
       if (ctx.state.account && given.status === 200) return ctx.redirect(localPath(ctx.query.to))
+      if (ctx.state.sessionAtGate && given.status === 200)
+        return ctx.redirect(leadingTo(addresses.proof, localPath(ctx.query.to)))
       show(ctx, parts, 'identity/sign-in/form', await signInPage(ctx, parts, given), given.status)
     },
     submit: (ctx) => sayingHowLong(ctx, () => submitSignIn(ctx, parts)),

@@ -31,7 +31,7 @@ export const limits = {
   address: {free: 50, first: 5, most: 60, forgotten: 3600},
   /** Never makes anybody wait: it only shows that an account is under attack. */
   account: {free: Number.POSITIVE_INFINITY, first: 0, most: 0, forgotten: day},
-  /** The code of the first run, and the old password when it is changed. */
+  /** The code of the first run, the old password when it is changed, and the codes of the second factor. */
   code: {free: 5, first: 5, most: 300, forgotten: day},
 } as const satisfies Record<string, Limit>
 

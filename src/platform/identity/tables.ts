@@ -33,6 +33,12 @@ export type SessionTable = {
   lastSeenAt: string
   address: string | null
   agent: string | null
+  /** 1 until it has passed the second factor. */
+  awaitsSecond: number | null
+  /** When its owner last proved who he is, if he did after opening it. */
+  provenAt: string | null
+  /** How many apps were set up in it. */
+  appVersion: number | null
 }
 
 /** Why a grant or link that needs a second person took effect without one; always shown with it. */

@@ -6,6 +6,7 @@ import {type Ability, buildAbility} from '../access/ability.ts'
 import type {Actor} from '../access/actor.ts'
 import {placeOf} from '../access/mandate.ts'
 import {gathered} from '../db/gathered.ts'
+import {gateMinutes, isWithin} from '../factor/factor.ts'
 import type {State} from '../http/context.ts'
 import {cookieOf} from '../http/cookie.ts'
 import {chosenLang} from '../http/request.ts'
@@ -31,6 +32,11 @@ export function whoAsks(parts: Parts): Middleware<State> {
     const [now, today] = [parts.clock.now(), parts.clock.today()]
     const session = await sessionOf(token, now)
     if (!session) return next()
+    if (session.awaitsSecond) {
+      if (isWithin(gateMinutes, session.createdAt, now)) ctx.state.sessionAtGate = session.sessionId
+      ctx.state.lang = chosenLang(ctx) ?? session.lang
+      return next()
+    }
     // a page is shown even while nothing can be written
     if (!isTouched(session.lastSeenAt, now))
       await soon(
@@ -63,8 +69,10 @@ async function meet(
 /** Lets only people through who are signed in. @throws Refusal unauthenticated */
 export const signedIn = (): Middleware<State> =>
   function requireAccount(ctx, next) {
-    if (!ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
-    return next()
+    if (ctx.state.account) return next()
+    throw new Refusal('unauthenticated', {
+      key: ctx.state.sessionAtGate ? 'factor.problem.due' : 'refusal.unauthenticated',
+    })
   }
 
 /** Builds abilities: the slice that owns a kind of scope resolves it, then every slice says who may do what. */

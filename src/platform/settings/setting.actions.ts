@@ -3,7 +3,7 @@ import {newId} from '../ids.ts'
 import {conflict, invalidField} from '../refusal.ts'
 import type {Work} from '../work.ts'
 import {addSetting, readSetting, settingRows} from './setting.store.ts'
-import {type SettingChange, type SettingKey, wrongDays} from './setting.ts'
+import {definitionOf, type SettingChange, type SettingKey, wrongDays} from './setting.ts'
 
 /**
  * Changes a setting from a day on (today by default), until another day or for good. Earlier values stay on record.
@@ -33,12 +33,14 @@ export async function changeSetting(work: Work, key: SettingKey, change: Setting
     if (isDuplicate(error)) throw changedMeanwhile((await settingRows(work.db, key))[0])
     throw error
   }
+  // the trail has words for the values of a field by this name
+  const field = definitionOf(key).kind === 'roles' ? 'role' : 'value'
   work.record({
     type: 'settings.setting.changed',
     subject: 'Setting',
     subjectId: key,
-    before: {value: before},
-    after: {value, from, to},
+    before: {[field]: before},
+    after: {[field]: value, from, to},
     reason,
   })
 }

@@ -1,3 +1,4 @@
+import {roles} from '../access/actor.ts'
 import {type FormModel, formModel} from '../http/form.ts'
 import type {Given} from '../http/form-route.ts'
 import {newId} from '../ids.ts'
@@ -11,6 +12,8 @@ const words = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
 
 /** A value as people read it, with its unit. */
 export function settingValue(key: SettingKey, value: unknown, t: Translate): string {
+  if (Array.isArray(value) && definitionOf(key).kind === 'roles')
+    return value.map((role) => t(`role.${role}`)).join(' · ') || t('setting.noRole')
   if (Array.isArray(value)) return value.join(' · ')
   if (definitionOf(key).kind === 'switch') return t(`setting.switch.${value}`)
   return definitionOf(key).kind === 'number' ? t(words(key, 'unit'), {count: Number(value)}) : String(value)
@@ -89,7 +92,14 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, g
 export const refusedCallout = ({refused}: Given, t: Translate) =>
   refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []}
 
-const fieldKinds = {number: 'number', text: 'text', list: 'textarea', switch: 'radios', time: 'text'} as const
+const fieldKinds = {
+  number: 'number',
+  text: 'text',
+  list: 'textarea',
+  switch: 'radios',
+  time: 'text',
+  roles: 'checkboxes',
+} as const
 
 function settingForm(key: SettingKey, value: string, version: number, given: Given, t: Translate): FormModel {
   const definition = definitionOf(key)
@@ -104,6 +114,7 @@ function settingForm(key: SettingKey, value: string, version: number, given: Giv
           label: words(key, 'label'),
           help: words(key, 'help'),
           ...(definition.kind === 'text' ? {max: definition.max} : {}),
+          ...(definition.kind === 'roles' && {options: roles.map((value) => ({value, label: t(`role.${value}`)}))}),
           ...(definition.kind === 'switch' && {
             options: switched.map((value) => ({value, label: settingValue(key, value, t)})),
           }),
@@ -113,7 +124,7 @@ function settingForm(key: SettingKey, value: string, version: number, given: Giv
         {name: 'reason', kind: 'textarea', label: 'setting.reason', help: 'setting.reasonHelp', max: 1000, rows: 3},
       ],
     },
-    given.values ?? {value},
+    given.values ?? {value: definition.kind === 'roles' ? value.split('\n') : value},
     given.problems,
     t,
   )

@@ -1,6 +1,15 @@
 // The settings that an office may change. Only what the program really uses belongs here.
 import {z} from 'zod'
-import {choice, optionalThaiDate, optionalWholeNumber, requiredText, wholeNumber, words} from '../http/fields.ts'
+import {type Role, roles} from '../access/actor.ts'
+import {
+  choice,
+  choices,
+  optionalThaiDate,
+  optionalWholeNumber,
+  requiredText,
+  wholeNumber,
+  words,
+} from '../http/fields.ts'
 import {readClockTime} from '../thai/clock-time.ts'
 import type {Day} from '../thai/day.ts'
 import {centreSettings} from './centre-settings.ts'
@@ -11,7 +20,8 @@ type TextSetting = {kind: 'text'; default: string; max: number}
 type ListSetting = {kind: 'list'; default: string[]; max: number}
 /** `switch`: `on` or `off`. `time`: of the day, `HH:MM`. */
 type WordSetting = {kind: 'switch' | 'time'; default: string}
-export type SettingDefinition = NumberSetting | TextSetting | ListSetting | WordSetting
+type RolesSetting = {kind: 'roles'; default: Role[]}
+export type SettingDefinition = RolesSetting | NumberSetting | TextSetting | ListSetting | WordSetting
 
 /** All settings by key. Their texts are the messages `setting.known.<key>`: label, help, and a unit for numbers. */
 export const knownSettings = {
@@ -37,6 +47,7 @@ export const knownSettings = {
   'sessions.idleHours': {kind: 'number', default: 2, min: 1, max: 8},
   'sessions.absoluteHours': {kind: 'number', default: 12, min: 1, max: 24},
   'signOn.passwords': {kind: 'switch', default: 'on'},
+  'factor.roles': {kind: 'roles', default: []},
   'audit.secondLookDays': {kind: 'number', default: 3, min: 1, max: 60},
   // no law sets it
   'audit.answerAnewDays': {kind: 'number', default: 15, min: 1, max: 90},
@@ -87,7 +98,7 @@ export const knownSettings = {
 export type SettingKey = keyof typeof knownSettings
 type Kind<K extends SettingKey> = (typeof knownSettings)[K]['kind']
 export type SettingValue<K extends SettingKey> =
-  Kind<K> extends 'number' ? number : Kind<K> extends 'list' ? string[] : string
+  Kind<K> extends 'number' ? number : Kind<K> extends 'list' | 'roles' ? string[] : string
 
 export const settingKeys = Object.keys(knownSettings) as SettingKey[]
 
@@ -103,6 +114,8 @@ export const switched = ['on', 'off'] as const
 const saidValue = (definition: SettingDefinition) => {
   if (definition.kind === 'number') return wholeNumber(definition.min, definition.max)
   if (definition.kind === 'list') return words(definition.max)
+  if (definition.kind === 'roles')
+    return choices(roles).transform((ticked) => roles.filter((role) => ticked.includes(role)))
   if (definition.kind === 'text') return requiredText(definition.max)
   if (definition.kind === 'switch') return choice(switched)
   return requiredText(20).transform(readClockTime).pipe(z.string('setting.problem.time'))

@@ -29,6 +29,7 @@ export const ownActivities = {
     account: himself,
     account_link: never,
     calendar_feed: never,
+    account_factor: never,
     role_grant: himself,
     session: himself,
     api_token: never,
