@@ -58,7 +58,7 @@ export async function knowToken(work: Work, id: string): Promise<void> {
   if (token.knownAt === null) await tokens.change(work, token, {knownAt: work.now}, 'known')
 }
 
-/** Tokens end for good with their account, when its password is set by a link, and with its sign-on link. */
+/** Tokens end for good when their account is closed or may have changed hands. */
 export async function endWithAccount(work: Work, events: readonly Recorded[]): Promise<void> {
   for (const accountId of changedHands(events))
     for (const token of await liveTokensOf(work.db, accountId, work.today))
