@@ -5,7 +5,7 @@ import {countWaiting, waiting} from './inbox.store.ts'
 
 /** What has waited longest. The sheet lies on a desk, so a secret paper stands there without its title. */
 export const mondayNews: NonNullable<Slice['monday']> = async ({db, slices}, {ability}) => {
-  const [count, rows, kinds] = await Promise.all([
+  const [{count}, rows, kinds] = await Promise.all([
     countWaiting(db, ability, 'decide'),
     waiting(db, ability, 'decide', null),
     paperKinds(slices),
@@ -16,5 +16,13 @@ export const mondayNews: NonNullable<Slice['monday']> = async ({db, slices}, {ab
     note: {key: 'monday.since', values: {day: sinceOn ?? proposedOn}},
     href: decisionAddress(id),
   }))
-  return [{part: 'sign', count, list: 'monday.list.papers', href: decisionsAddress, lines: await Promise.all(lines)}]
+  return [
+    {
+      part: 'sign',
+      count: Number(count),
+      list: 'monday.list.papers',
+      href: decisionsAddress,
+      lines: await Promise.all(lines),
+    },
+  ]
 }
