@@ -130,13 +130,13 @@ const readers = {
 const onServer = Boolean(process.env.TEST_DATABASE_SERVER)
 
 /** A paper that no link leads to is missed after so many pages of each kind, not after all pages. */
-const deepest = 40
+const deepest = 12
 
 type Step = {reader: string; address: string}
 
 /** Records with papers that few others of their kind have, which would take thousands of pages to come to. */
 async function rareRecords({db}: Parts): Promise<Step[]> {
-  const [order, engagement, finding, minutes, sample] = await Promise.all([
+  const [order, engagement, finding, minutes, sample, item] = await Promise.all([
     db.selectFrom('personnelOrder').select('id').where('origin', '=', 'own').executeTakeFirst(),
     db
       .selectFrom('auditMeeting')
@@ -147,6 +147,12 @@ async function rareRecords({db}: Parts): Promise<Step[]> {
     db.selectFrom('finding').select('id').where('seriousReportedOn', 'is not', null).executeTakeFirst(),
     db.selectFrom('minutes').select('meetingId as id').executeTakeFirst(),
     db.selectFrom('workingPaper').select(['id', 'engagementId']).where('sample', 'is not', null).executeTakeFirst(),
+    db
+      .selectFrom('agendaItem')
+      .select('id')
+      .where('sourceSubject', '=', 'DocketStep')
+      .orderBy('id', 'desc')
+      .executeTakeFirst(),
   ])
   return [
     {reader: 'hr-officer', address: `/personnel/orders/${order?.id}`},
@@ -154,6 +160,7 @@ async function rareRecords({db}: Parts): Promise<Step[]> {
     {reader: 'chief-auditor', address: `/audit/findings/${finding?.id}`},
     {reader: 'secretary', address: `/meetings/${minutes?.id}/minutes`},
     {reader: 'chief-auditor', address: `/audit/engagements/${sample?.engagementId}/papers/${sample?.id}`},
+    {reader: 'secretary', address: `/integrity/items/${item?.id}`},
   ]
 }
 

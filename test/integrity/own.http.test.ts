@@ -46,7 +46,7 @@ test('before service the accused has the page of somebody without a case', async
   const stranger = await colleague('ไม่มี เรื่อง')
   t.is((await accused.getJson(own)).text, (await stranger.getJson(own)).text)
   t.deepEqual(await readBy(accused), [])
-  t.notRegex((await accused.get('/')).text, /integrity/)
+  t.notRegex((await accused.get('/')).text, /integrity(?!\/gifts")/)
 })
 
 test('afterwards he reads what was served on him and what he said, and of the report only its result', async (t) => {

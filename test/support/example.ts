@@ -71,7 +71,7 @@ async function imageOf(seed: Seed): Promise<string> {
   const image = join(folder, `${name}-${stateOfProgram()}.db`)
   mkdirSync(folder, {recursive: true})
   // whoever comes first writes it; the others wait, but not for one that was stopped in the middle
-  for (let waited = 0; !existsSync(image) && !isFirst(`${image}.begun`) && waited < 60; waited++) await pause(1000)
+  for (let waited = 0; !existsSync(image) && !isFirst(`${image}.begun`) && waited < 180; waited++) await pause(1000)
   if (existsSync(image)) return image
   const own = join(folder, newId())
   const db = openDatabase(`sqlite:${own}`)

@@ -42,7 +42,7 @@ const untold: Reasons = {
   'is for the person and his assessor; the result is told': 'appraisalItem.selfScore appraisalShare.selfComment',
   'would tell who came to the Damrongtham centre': 'petitioner.*',
   'is personal data of an applicant, which the trail would keep for ever':
-    'dataRequest.applicant dataRequest.contact dataRequest.words dataRequest.identifiedBy dataRequest.answer',
+    'dataRequest.applicant dataRequest.contact dataRequest.words dataRequest.identifiedBy',
   'is told as the name of the activity': 'processingActivity.code',
   'is what a comparison found; each decision is told with the name and the field': 'difference.*',
   'is told as the number of lines of an order that were keyed': 'keyedLine.*',
