@@ -38,6 +38,7 @@ const plain = ({status, text, headers}: Answer): string =>
     .replace(/[0-9A-HJKMNP-TV-Z]{26,}/g, 'ID')
     .replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'REQUEST')
     .replace(/"ticket":"[^"]+/, 'TICKET')
+    .replace(/"lastSeenAt":"[^"]+/g, 'SEEN')
 
 function difference(one: string, other: string): string {
   const at = Math.max(0, [...Array(one.length).keys()].findIndex((place) => one[place] !== other[place]) - 60)
