@@ -6,6 +6,7 @@ const measures = [
   'start',
   'pages',
   'my-work',
+  'digests',
   'officials-list',
   'dockets',
   'matters',
@@ -17,6 +18,7 @@ const measures = [
   'import',
   'ledger',
   'report-flood',
+  'mail',
 ]
 
 for (const measure of measures) {

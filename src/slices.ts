@@ -9,17 +9,26 @@ import {home} from './home.ts'
 import {integrity} from './integrity/index.ts'
 import {performance} from './performance/index.ts'
 import {personnel} from './personnel/index.ts'
+import {api} from './platform/api/index.ts'
 import {backup} from './platform/backup/index.ts'
+import {calendar} from './platform/calendar/index.ts'
 import {decision} from './platform/decision/index.ts'
+import {dispatch} from './platform/dispatch/index.ts'
 import {documents} from './platform/documents/index.ts'
 import {exports} from './platform/exports/index.ts'
+import {factor} from './platform/factor/index.ts'
 import {files} from './platform/files/index.ts'
 import {health} from './platform/health/index.ts'
 import {identity} from './platform/identity/index.ts'
 import {jobs} from './platform/jobs/index.ts'
+import {mail} from './platform/mail/index.ts'
 import {mandates} from './platform/mandate/index.ts'
+import {monday} from './platform/monday/index.ts'
+import {notice} from './platform/notice/index.ts'
 import {registers} from './platform/register/index.ts'
+import {search} from './platform/search/index.ts'
 import {settings} from './platform/settings/index.ts'
+import {signOn} from './platform/sign-on/index.ts'
 import type {Slice} from './platform/slice.ts'
 import {tables} from './platform/table/index.ts'
 import {trail} from './platform/trail/index.ts'
@@ -32,18 +41,26 @@ import {quality} from './quality/index.ts'
 export const slices: Slice[] = [
   home,
   identity,
+  signOn,
+  factor,
   mandates,
   decision,
   documents,
+  dispatch,
+  monday,
   registers,
   jobs,
+  mail,
   files,
   exports,
   tables,
   settings,
   trail,
   health,
+  notice,
   backup,
+  api,
+  calendar,
   personnel,
   compliance,
   audit,
@@ -58,4 +75,5 @@ export const slices: Slice[] = [
   privacy,
   retention,
   traffic,
+  search,
 ]

@@ -21,6 +21,7 @@ import {judgedFinding} from './finding/judged/judged.ts'
 import {offeredFindings} from './finding/offer/offer.ts'
 import {readLedgerJob} from './ledger/ledger.ts'
 import {longTermMatter} from './long-term-plan/long-term-audit-plan.ts'
+import {auditDeadline} from './my-work/deadline.ts'
 import {planMatter} from './plan/annual-audit-plan.ts'
 import {judgedPlan} from './plan/plan-judged.ts'
 import {records} from './records.ts'
@@ -53,6 +54,11 @@ export {kinOfUnit} from './team/auditor-kin.store.ts'
 
 export const audit: Slice = {
   name: 'audit',
+  programs: {
+    area: 'audit',
+    closed: /^\/audit\/.*\/(programme\/effect|team\/peers)/,
+    lists: async () => (await import('./finding/board/board.described.ts')).lists,
+  },
   abilities(define) {
     abilities(define)
     engagementAbilities(define)
@@ -71,6 +77,7 @@ export const audit: Slice = {
     (await import('./report/report.paper.ts')).reportSheet,
     (await import('./annual-report/annual-report.paper.ts')).annualReportSheet,
   ],
+  dispatches: {Engagement: async () => (await import('./report/distribution.mail.ts')).auditMail},
   papers: {
     [planMatter]: async () => (await import('./plan/annual-audit-plan.paper.ts')).planPaper,
     [longTermMatter]: async () => (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermPaper,
@@ -85,10 +92,13 @@ export const audit: Slice = {
     ledger: later(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
     population: later(async () => (await import('./paper/sample.actions.ts')).populationIntake),
   },
+  calendar: {deadline: auditDeadline, entries: later(async () => (await import('./calendar.ts')).auditEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   tasks: later(async () => (await import('./tiles.ts')).tasks),
+  monday: later(async () => (await import('./monday.store.ts')).mondayNews),
   panels: later(async () => (await import('./panels.ts')).panels),
   live: {'audit-results': later(async () => (await import('./annual-report/live.ts')).auditResults)},
+  search: {hears: ['Finding', 'Engagement', 'Unit'], sources: async () => (await import('./search.store.ts')).sources},
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
   jobs: {

@@ -28,6 +28,8 @@ export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.t
 
 export const conflictsAmong = later(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)
 
+export const meetingEntry = later(async () => (await import('./meeting/meeting.calendar.ts')).meetingEntry)
+
 const source = () => import('./offer/source.actions.ts')
 export const offerSecret = later(async () => (await source()).offerSecret)
 export const peopleReached = later(async () => (await source()).peopleReached)
@@ -38,6 +40,11 @@ export const secretMatterDemo = later(async () => (await import('./offer/demo.ts
 
 export const committee: Slice = {
   name: 'committee',
+  programs: {
+    area: 'committee',
+    closed: /^\/meetings\/.*\/(note|vote)\b/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
   abilities,
   scopes: {committee: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
   ties: committeeTies,
@@ -54,9 +61,15 @@ export const committee: Slice = {
     ...allMinutes.record,
     ...oversightRecords,
   },
+  search: {
+    hears: [meetingSubject, 'Committee', resolutionSubject],
+    sources: async () => (await import('./search.store.ts')).sources,
+  },
   judged: [judgedCommittee, judgedMeeting, judgedResolution],
   panels: later(async () => (await import('./panels.ts')).panels),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
+  calendar: {entries: later(async () => (await import('./calendar.ts')).committeeEntries)},
+  monday: later(async () => (await import('./meeting/monday.ts')).mondayNews),
   listeners: (parts) => [
     {
       hears: [itemSubject, resolutionSubject, meetingSubject],
@@ -72,6 +85,10 @@ export const committee: Slice = {
     (await import('./meeting/invitation.paper.ts')).invitation,
     (await import('./resolution/resolution-letter.page.ts')).resolutionLetter,
   ],
+  dispatches: {
+    [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingMail,
+    [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionMail,
+  },
   jobs: {
     [followSeatsJob]: later(async () => (await import('./committee/member-access.actions.ts')).followSeats),
     'committee.keep-sent-minutes': later(async () => (await import('./minutes/keep-sent.ts')).keepSentMinutes),

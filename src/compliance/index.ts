@@ -23,6 +23,7 @@ export const numberSources = later(async () => (await import('./number-in-force.
 
 export const compliance: Slice = {
   name: 'compliance',
+  programs: {area: 'compliance', lists: async () => (await import('./described.ts')).lists},
   pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
   abilities,
   // an official without a role finds his own results in his file
@@ -34,6 +35,7 @@ export const compliance: Slice = {
       shows: (ability, actor, slices) => worksHere(actor) && mayKnowResults(slices, ability),
     },
   ],
+  calendar: {entries: later(async () => (await import('./calendar.ts')).lawEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   jobs: {
     [checkJob]: later(async () => (await import('./jobs.ts')).checkChanged),
@@ -43,6 +45,7 @@ export const compliance: Slice = {
   },
   listeners: ({slices}) => [checkWhatChanges(slices)],
   records,
+  search: {sources: async (slices) => (await import('./search.ts')).sources(slices)},
   lawNumbers: later(async () => (await import('./number-in-force.ts')).lawNumbers),
   panels: later(async () => (await import('./panel.ts')).resultsPanel),
   async start(parts) {

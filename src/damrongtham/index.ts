@@ -1,5 +1,6 @@
 // The Damrongtham centre: the public's matters, sent on and answered in time.
 import {canSome} from '../platform/access/ability.ts'
+import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {counter} from './counter/counter.ts'
@@ -19,6 +20,11 @@ const tellingTasks = later(async () => (await import('./telling/my-work.ts')).te
 
 export const damrongtham: Slice = {
   name: 'damrongtham',
+  programs: {
+    area: 'damrongtham',
+    closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|alike)\b/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
   nav: [
     {
       label: 'desk.title',
@@ -51,11 +57,15 @@ export const damrongtham: Slice = {
       ? (await import('./report/agencies.page.ts')).riskPanels(parts, caller, of, lang)
       : link.linkPanels(parts, caller, of, lang),
   judged: [...counter.judged, link.judgedLink, judgedMatters],
+  search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
   offers: {[matterSubject]: offeredMatters, ...counter.offers},
   live: {'complaint-times': later(async () => (await import('./report/live.ts')).complaintTimes)},
   ties: handedOverTies,
   abilities: handedOverAbilities,
+  calendar: {deadline: plainDeadline},
+  discreet: true,
   tiles: link.linkTiles,
+  monday: link.linkMonday,
   tasks: async (...asked) =>
     (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),
   disposes: {
@@ -64,6 +74,7 @@ export const damrongtham: Slice = {
   },
   jobs: link.linkJobs,
   papers: link.linkPapers,
+  dispatches: link.linkDispatches,
   sends: async () => [
     ...(await counter.sends()),
     await link.linkLetter(),

@@ -1,6 +1,7 @@
 // The office's standing duties: one pattern for the items of a year, with ethics, openness and PMQA built on it.
 
 import {canSome} from '../platform/access/ability.ts'
+import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {dutyRecords} from './duty.store.ts'
@@ -26,6 +27,7 @@ const breachPanel = later(async () => (await import('./ethics/elsewhere.ts')).br
 
 export const duties: Slice = {
   name: 'duties',
+  programs: {area: 'duties'},
   nav: [
     {
       label: 'duty.many',
@@ -49,7 +51,14 @@ export const duties: Slice = {
     ...openness.records,
   },
   door: openness.door,
+  calendar: {
+    deadline: (task) =>
+      task.label.key === 'dutyItem.task'
+        ? {label: {key: 'calendar.duty', values: {...task.about.values, code: task.label.values?.code ?? ''}}}
+        : plainDeadline(task),
+  },
   tiles: later(async () => (await import('./my-work.ts')).laggingTiles),
+  monday: later(async () => (await import('./my-work.ts')).mondayNews),
   tasks: async (...asked) =>
     (await Promise.all([itemTasks(...asked), adviceTasks(...asked), openness.tasks(...asked)])).flat(),
   firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),

@@ -1,4 +1,5 @@
 import {type Ability, canSome} from '../platform/access/ability.ts'
+import {plainDeadline} from '../platform/calendar/index.ts'
 import {unlessCopiesHeld} from '../platform/disposal/held.store.ts'
 import {exportJob} from '../platform/exports/index.ts'
 import {later} from '../platform/later.ts'
@@ -94,6 +95,11 @@ const importJob = (verb: keyof typeof importJobs) =>
 
 export const personnel: Slice = {
   name: 'personnel',
+  programs: {
+    area: 'personnel',
+    closed: /^\/personnel\/(imports|liaison|officials\/export|.*\/(revelation|annexes))/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
   abilities(define) {
     abilities(define)
     importAbilities(define)
@@ -143,8 +149,13 @@ export const personnel: Slice = {
     'hr-plan': later(async () => (await import('./live/live.ts')).hrPlan),
     'hr-report': later(async () => (await import('./live/live.ts')).hrReport),
   },
+  search: {
+    hears: ['Position', 'Order', 'Certificate', 'CommissionLetter'],
+    sources: async () => (await import('./search.store.ts')).sources,
+  },
   offers: {Order: offeredOrders},
   demo: async (parts) => (await import('./demo.ts')).demo(parts),
+  calendar: {deadline: plainDeadline},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   tasks: later(async () => (await import('./liaison/my-work.ts')).letterTasks),
   agencyOf,

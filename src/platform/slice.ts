@@ -5,9 +5,12 @@ import type {Expression} from 'kysely'
 import type {Logger} from 'pino'
 import type {Ability, DefineAbilities} from './access/ability.ts'
 import type {Actor, Grant} from './access/actor.ts'
+import type {Programs} from './api/programs.ts'
+import type {CalendarSource} from './calendar/entry.ts'
 import type {Config} from './config.ts'
 import type {Reader} from './db/database.ts'
 import type {PaperKind} from './decision/paper.ts'
+import type {Dispatching} from './dispatch/dispatch.ts'
 import type {Disposable} from './disposal/disposable.ts'
 import type {PaperForm} from './documents/index.ts'
 import type {State} from './http/context.ts'
@@ -17,13 +20,15 @@ import type {Router} from './http/router.ts'
 import type {JobRunner} from './jobs/job.ts'
 import type {LivePage} from './live-page.ts'
 import type {Lang} from './messages/index.ts'
-import type {Message} from './refusal.ts'
+import type {MondayNews, Week} from './monday/monday.ts'
 import type {JudgedRecord, JudgedSubject} from './rules/judged.ts'
 import type {Certainty, Parameters} from './rules/rule.ts'
+import type {Source} from './search/source.ts'
 import type {Keys} from './secrets.ts'
 import type {Intake} from './table/sent/sent.intake.ts'
 import type {About} from './table/sent/sent.ts'
 import type {Day} from './thai/day.ts'
+import type {Task, Tile} from './tiles.ts'
 import type {Caller, Listener, WorkParts} from './work.ts'
 
 export type Parts = WorkParts & {
@@ -66,18 +71,7 @@ export type NavEntry = {
   shows(ability: Ability, actor: Actor, slices: readonly Slice[]): boolean
 }
 
-/** A tile of the first page: something that waits for the reader, or a number to begin the day with. */
-export type Tile = {
-  label: Message
-  count: number | null
-  href: string
-  tone: 'neutral' | 'due' | 'breached' | 'met' | 'info'
-  /** For a tile without a number, which is a link. */
-  icon?: string
-}
-
-/** Something that is the reader's own to do. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
-export type Task = {label: Message; about: Message; href: string; dueOn: Day | null; cameOn?: Day}
+export type {Task, Tile}
 
 /**
  * A kind of record, by its subject's name in abilities. Whoever may read a record may read its events and files.
@@ -191,6 +185,7 @@ export type Slice = {
   /** Routes that can be used without signing in. */
   publicRoutes?: DefinePages
   door?: Door
+  programs?: Programs
   /**
    * Pages for people who are signed in, by the first words of their addresses. Their code is loaded when one of them is
    * first opened, so that it delays no start and takes no memory until then.
@@ -203,6 +198,11 @@ export type Slice = {
   nav?: NavEntry[]
   tiles?(parts: Parts, caller: Caller): Promise<Tile[]>
   tasks?(parts: Parts, caller: Caller): Promise<Task[]>
+  calendar?: CalendarSource
+  /** Notices say of all its tiles and tasks only that something waits. */
+  discreet?: true
+  /** What it has for the governor's Monday page. */
+  monday?(parts: Parts, caller: Caller, week: Week): Promise<MondayNews[]>
   /** The name of the agency where the caller works; null for the people of the provincial office. */
   agencyOf?(parts: Parts, caller: Caller): Promise<string | null>
   jobs?: Record<string, JobRunner>
@@ -210,18 +210,20 @@ export type Slice = {
   listeners?: Listener[] | ((parts: Parts) => Listener[])
   records?: Record<string, RecordKind>
   judged?: JudgedSubject[]
-  /**
-   * The numbers of a rule, the office's own where it set some, for a lower slice's page. @throws Error: no such rule
-   */
+  /** A rule's numbers, the office's own where it set some, for a lower slice's page. @throws Error: no such rule */
   lawNumbers?(parts: {db: Reader; slices: Slice[]}, rule: string): Promise<LawNumbers>
   /** Papers that are submitted for a decision, by their matter: `annual-audit-plan`. */
   papers?: Record<string, () => Promise<PaperKind>>
   /** Papers that go out and are kept as they were. */
   sends?(): Promise<PaperForm[]>
+  /** By the name of their record in abilities. */
+  dispatches?: Record<string, () => Promise<Dispatching>>
   /** Tables that it takes, by kind. @throws Refusal when the caller may not send such a one now */
   tables?: Record<string, (parts: Parts, caller: Caller, about: About) => Promise<Intake>>
   /** Records that it can destroy, by their kind in `rules/parameters/retention.json`. */
   disposes?: Record<string, () => Promise<Disposable>>
+  /** What the search finds of it. `hears`: the subjects of the events that its indexed sources follow. */
+  search?: {hears?: readonly string[]; sources(slices: readonly Slice[]): Promise<Source[]>}
   panels?: PanelsFor
   /** What stands on everybody's first page below his work. */
   firstPage?(parts: Parts, caller: Caller, lang: Lang): Promise<Panel[]>

@@ -11,7 +11,7 @@ import {
   UpdateQueryNode,
 } from 'kysely'
 import {type Ability, can} from './access/ability.ts'
-import type {Actor} from './access/actor.ts'
+import {type Actor, nameInTrail} from './access/actor.ts'
 import type {Clock} from './clock.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isBusy, isDuplicate} from './db/dialect.ts'
@@ -84,7 +84,7 @@ async function attemptWork<T>(
   const now = parts.clock.now()
   const origin = {
     accountId: actor.accountId,
-    actor: actor.name,
+    actor: nameInTrail(actor),
     at: now,
     address: caller.address,
     requestId: caller.requestId,
@@ -152,8 +152,14 @@ export const housekeeping = new Set([
   'issued_paper',
   'submission',
   'job',
+  // the outbox; what a mail tells of is in the trail
+  'mail',
+  'mail_piece',
   // requests; what is taken out of it, and how far it reaches, is in the trail
   'traffic_line',
+  // what people have been told, and changes of which nobody has been told yet
+  'notice_told',
+  'notice_change',
   'session',
   'sign_in_failure',
   'session_mark',
@@ -164,6 +170,9 @@ export const housekeeping = new Set([
   'checked_day',
   'check_pending',
   'check_state',
+  // follow from the records
+  'search_entry',
+  'search_trigram',
 ])
 
 function noticeWrites(written: Set<string>): KyselyPlugin {

@@ -7,6 +7,7 @@ import {linkPaper, linkSubject} from './link.ts'
 
 export {judgedLink} from './judged.ts'
 export {linkRecords} from './link.store.ts'
+export {linkAddress, linkSubject} from './link.ts'
 export {linkNav, linkTasks, linkTiles} from './my-work.ts'
 
 export const linkJobs = {'damrongtham.remind': later(async () => (await import('./remind.ts')).remindNightly)}
@@ -17,6 +18,10 @@ export const linkListeners: Listener[] = [
 ]
 
 export const linkPapers = {[linkPaper]: async () => (await import('./letter.paper.ts')).proposedLetter}
+
+export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
+
+export const linkMonday = later(async () => (await import('./monday.ts')).mondayNews)
 
 export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
 

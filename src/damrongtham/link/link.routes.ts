@@ -4,6 +4,7 @@ import {showDocument, showIssued} from '../../platform/documents/index.ts'
 import {filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
+import {lineAddress} from '../../platform/notice/notice.ts'
 import {panelsOf} from '../../platform/panels.ts'
 import {notFound} from '../../platform/refusal.ts'
 import {recordSeen} from '../../platform/seen.ts'
@@ -38,6 +39,7 @@ export function linkRoutes(router: Routes, parts: Parts): void {
 /** The agency learns who the informant is for as long as it has the matter, and each look is recorded. */
 async function tellsAgency(ctx: Ctx, parts: Parts, link: LinkTable, origin: MatterTable): Promise<boolean> {
   const {caller} = ctx.state
+  if (caller.actor.token) return false
   const tells = can(caller.ability, 'answer', linkSubject, link) && isWithAgency(link) && namesInformant(link, origin)
   if (tells) await recordSeen(parts, caller, async (work) => links.tell(work, link, 'viewed'))
   return tells
@@ -80,6 +82,7 @@ async function showLink(ctx: Ctx, parts: Parts): Promise<void> {
     notice: noticeOf(link, entries, returned, reader),
     next: ways.filter(({next}) => next),
     otherWays: ways.filter(({next}) => !next),
+    line: isInside && link.state === 'sent' ? lineAddress('something', '/', link.dueOn) : null,
     text: {facts: letterFacts(link, origin, t), what: link.what, print: `${linkAddress(id)}/print`},
     informant: identity && informantParts.flatMap((at) => fact(t(`link.of.${at}`), identity[at])),
     entries: entries.map((entry) => entryLine(entry, files, t)),
@@ -100,6 +103,7 @@ async function showLetter(ctx: Ctx, parts: Parts): Promise<void> {
   const {ability, actor} = ctx.state.caller
   const [origin, entries] = await Promise.all([originOf(parts.db, link), entriesOf(parts.db, [link.id])])
   const isRevealed =
+    !actor.token &&
     can(ability, 'keep', linkSubject, link) &&
     namesInformant(link, origin) &&
     entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === parts.clock.today())

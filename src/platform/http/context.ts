@@ -15,11 +15,15 @@ export type State = {
   lang: Lang
   caller: Caller
   account: SignedIn | null
+  /** The id of a session that has yet to pass the second factor. Until then nobody is signed in. */
+  sessionAtGate?: string
   /** The fields that were sent; a field sent several times is a list. */
   body: Record<string, string | string[]>
   uploads: Upload[]
   /** Why the files that were sent were not read. The fields were, so that the form can be shown with them. */
   unread?: Refusal
+  /** For a request with a token: whether the token may read this path. */
+  reaches?(path: string): boolean
   /** Answers a GET of another address within the same request. */
   dispatch(ctx: Ctx): Promise<void>
 }

@@ -11,6 +11,7 @@ export const nightly = [
   'identity.forget',
   'files.forget',
   'jobs.forget',
+  'mail.forget',
   'traffic.forget',
   'personnel.forget-imports',
   'personnel.take-effect',
@@ -21,7 +22,10 @@ export const nightly = [
   'integrity.guard',
   'integrity.follow-members',
   'damrongtham.remind',
+  'dispatch.follow',
+  'monday.mail',
   'compliance.check-all',
+  'search.index',
   'backup.make',
 ]
 
