@@ -24,6 +24,7 @@ export function createApp(parts: Parts): Koa<State> {
   app.use(assets())
   app.use(failures(parts))
   if (parts.config.demo) app.use(onlyHere())
+  for (const {watches} of parts.slices) if (watches) app.use(watches(parts))
   app.use(bearer(parts))
   app.use(sameOrigin(parts.config))
   app.use(doors(parts))

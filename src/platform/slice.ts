@@ -182,6 +182,8 @@ export type Slice = {
   name: string
   /** Middleware for every request, before any route is looked up. */
   passes?(parts: Parts): Middleware<State>
+  /** The same before anybody is looked up, so that it also sees who is refused at once. */
+  watches?(parts: Parts): Middleware<State>
   /** Routes that can be used without signing in. */
   publicRoutes?: DefinePages
   door?: Door

@@ -6,7 +6,7 @@ export const usualToken = {name: 'รายงานใน Excel', areas: areasO
 
 /** Asks as a program does: with a token, and without a cookie or an origin. */
 export function programWith(client: Client, secret: string) {
-  const [headers, nobody] = [{authorization: `Bearer ${secret}`, origin: ''}, client.as(null)]
+  const [headers, nobody] = [{authorization: `Bearer ${secret}`, origin: '', accept: '*/*'}, client.as(null)]
   return {
     secret,
     get: (path: string) => nobody.get(path, headers),

@@ -50,8 +50,8 @@ export type Actor = {
 }
 
 /** A token is told by its name and the end of its id, as on the page of tokens. */
-export const nameInTrail = ({name, token}: Actor): string =>
-  token ? `${name.slice(0, 180)} (API: ${token.name} #${token.id.slice(-6)})` : name
+export const nameInTrail = ({name, token}: Pick<Actor, 'name' | 'token'>): string =>
+  token ? `${name.slice(0, 179)} (API: ${token.name} #${token.id.slice(-6)})` : name
 
 export const nobody: Actor = {kind: 'nobody', accountId: null, name: '-', officialId: null, grants: [], mandates: []}
 

@@ -27,13 +27,14 @@ export async function admit(ctx: Ctx, parts: Parts, secret: string): Promise<voi
       parts,
       touchToken(parts.db, id, now).catch(() => {}),
     )
+  const named = nameInTrail({name: ownerName, token})
+  ctx.state.account = {id: accountId, name: named, lang, officialId, sessionId: ''}
   const why = hindrance(parts, token, ctx.method, ctx.path)
   if (why) throw forbidden(`token.refused.${why}`)
   // never kept: what is closed to tokens changes without a change of anybody's roles
   const db = gathered(parts.db)
   const actor = {...(await actorOn(db, {id: accountId, name: ownerName, officialId}, today)), token: {id, name}}
   ctx.state.caller = {...ctx.state.caller, actor, ability: await parts.abilityOf(actor, db)}
-  ctx.state.account = {id: accountId, name: nameInTrail(actor), lang, officialId, sessionId: ''}
   ctx.state.reaches = (path) => hindrance(parts, token, 'GET', path) === null
 }
 

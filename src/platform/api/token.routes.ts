@@ -1,4 +1,5 @@
 import {can} from '../access/ability.ts'
+import {freshVisitOf, proofFor, visitOf} from '../factor/visit.ts'
 import type {Ctx} from '../http/context.ts'
 import type {FieldDefinition} from '../http/form.ts'
 import {confirmButton, formPage} from '../http/form-page.ts'
@@ -30,13 +31,15 @@ import {
   usualLastDay,
 } from './token.ts'
 
+const formAddress = `${tokensAddress}/new`
+
 export function tokenRoutes(router: Routes, parts: Parts): void {
   router.get(tokensAddress, (ctx) => showTokens(ctx as Ctx, parts, ownerOf(ctx as Ctx).id))
   router.get(allTokensAddress, (ctx) => showTokens(ctx as Ctx, parts, null))
   formRoute(router, {
-    path: `${tokensAddress}/new`,
+    path: formAddress,
     action: tokensAddress,
-    show: async (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, parts, given),
     submit: (ctx) => submit(ctx, parts),
   })
   actionRoute(router, `${tokensAddress}/:id/revocation`, async (ctx) => {
@@ -75,7 +78,7 @@ async function showTokens(ctx: Ctx, parts: Parts, accountId: string | null): Pro
     title,
     crumbs: [parent, {label: title, href: null}],
     lead: t(own ? 'token.lead' : 'token.leadAll'),
-    add: own ? `${tokensAddress}/new` : null,
+    add: own ? formAddress : null,
     unknown: rows.flatMap((row) => (own && row.knownAt === null ? unknownOf(row, t) : [])),
     items: rows.map((row) => ({...itemOf(row, today, t), owner: owners.get(row.accountId) ?? null})),
     examples: own ? examplesFor(ctx, parts) : null,
@@ -101,7 +104,10 @@ function itemOf(row: TokenTable, today: Day, t: Translate) {
   }
 }
 
-function showForm(ctx: Ctx, parts: Parts, given: Given): void {
+/** A token outlives the session and passes no gate, so it needs as fresh a proof as a change of factors. */
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const visit = await visitOf(ctx, parts)
+  if (!visit.isFresh) return ctx.redirect(proofFor(visit, formAddress))
   const t = wordsFor(ctx)
   const options = (name: string, values: readonly string[]) =>
     values.map((value) => ({value, label: t(`token.${name}.${value}`)}))
@@ -119,6 +125,7 @@ function showForm(ctx: Ctx, parts: Parts, given: Given): void {
 
 /** The secret is in this answer alone: a form that is sent again leads to the list. */
 async function submit(ctx: Ctx, parts: Parts): Promise<null> {
+  await freshVisitOf(ctx, parts, formAddress)
   const given = readForm(tokenInput(areasOf(parts.slices), parts.clock.today()), ctx.state.body)
   const made: Partial<MadeToken> = {}
   await inWork(parts, callerOf(ctx), async (work) => {

@@ -1,3 +1,4 @@
+import {lacksDemandedFactor} from '../factor/factor.store.ts'
 import {hashToken, newToken} from '../identity/session.store.ts'
 import {conflict} from '../refusal.ts'
 import type {Work} from '../work.ts'
@@ -10,6 +11,7 @@ const tell = (work: Work, accountId: string, verb: string) =>
 export async function makeFeed(work: Work, accountId: string, version: number): Promise<{token: string}> {
   const feed = await lockedFeed(work.db, accountId)
   if ((feed?.version ?? 0) !== version) throw conflict('calendar.changed')
+  if (await lacksDemandedFactor(work.db, accountId, work.today)) throw conflict('factor.problem.demanded')
   const token = newToken()
   const made = {tokenHash: hashToken(token), madeAt: work.now, usedAt: null, version: version + 1}
   if (feed) await changeFeed(work.db, accountId, made)

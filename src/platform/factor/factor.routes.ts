@@ -18,7 +18,7 @@ const {own} = addresses
 export function factorRoutes(router: Routes, parts: Parts): void {
   router.get(own, (ctx) => showOwn(ctx as Ctx, parts))
   actionRoute(router, `${own}/codes`, async (ctx) => {
-    const visit = await freshVisitOf(ctx, parts, own)
+    const visit = await freshVisitOf(ctx, parts)
     let codes: string[] = []
     await inWork(parts, visit.caller, async (work) => {
       codes = await renewCodes(work, visit.session)
@@ -27,7 +27,7 @@ export function factorRoutes(router: Routes, parts: Parts): void {
     return showCodes(ctx, parts, visit, codes)
   })
   actionRoute(router, `${own}/:id/removal`, async (ctx) => {
-    const {caller, session} = await freshVisitOf(ctx, parts, own)
+    const {caller, session} = await freshVisitOf(ctx, parts)
     const location = await inWork(parts, caller, async (work) => {
       await removeFactor(work, session, String(ctx.params.id))
       return own
@@ -39,7 +39,7 @@ export function factorRoutes(router: Routes, parts: Parts): void {
 
 async function showOwn(ctx: Ctx, parts: Parts): Promise<void> {
   const visit = await visitOf(ctx, parts)
-  if (!visit.isFresh) return ctx.redirect(proofFor(visit, own))
+  if (!visit.isFresh) return ctx.redirect(proofFor(visit))
   const t = wordsFor(ctx)
   const {owner, factors, asking} = visit
   const devices = devicesIn(factors)

@@ -45,7 +45,7 @@ function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: Fiel
     atGate,
     to,
     action: leadingTo(addresses[step], to),
-    back: atGate ? proofFor(visit, to) : addresses.own,
+    back: atGate ? proofFor(visit) : addresses.own,
     form: formModel({fields, submission}, {name: sent(ctx, 'name')}, given.problems, t),
     refused: refusedNotice(given, t),
   }
@@ -102,7 +102,7 @@ async function submitProof(ctx: Ctx, parts: Parts): Promise<Done> {
 
 async function showApp(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const visit = await visitOf(ctx, parts)
-  if (!visit.isFresh) return ctx.redirect(proofFor(visit, addresses.app))
+  if (!visit.isFresh) return ctx.redirect(proofFor(visit))
   const key = offeredKey(parts.keys, visit.session)
   const address = appAddress(key, visit.owner.accountName)
   const page = {
@@ -116,7 +116,7 @@ async function showApp(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
 }
 
 async function submitApp(ctx: Ctx, parts: Parts): Promise<Done | null> {
-  const visit = await freshVisitOf(ctx, parts, addresses.app)
+  const visit = await freshVisitOf(ctx, parts)
   const given = readForm(codeForm, ctx.state.body)
   return add(ctx, parts, visit, (work) => addApp(work, parts.keys, visit.session, given.code))
 }
@@ -124,7 +124,7 @@ async function submitApp(ctx: Ctx, parts: Parts): Promise<Done | null> {
 async function showPasskey(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const visit = await visitOf(ctx, parts)
   const {asking, owner, factors} = visit
-  if (!visit.isFresh) return ctx.redirect(proofFor(visit, addresses.passkey))
+  if (!visit.isFresh) return ctx.redirect(proofFor(visit))
   if (!asking) throw conflict('factor.problem.noPasskeys')
   const name = {name: 'name', kind: 'text', label: 'factor.passkey.name', help: 'factor.passkey.nameHelp'} as const
   const page = {
@@ -135,7 +135,7 @@ async function showPasskey(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
 }
 
 async function submitPasskey(ctx: Ctx, parts: Parts): Promise<Done | null> {
-  const visit = await freshVisitOf(ctx, parts, addresses.passkey)
+  const visit = await freshVisitOf(ctx, parts)
   const {asking, session} = visit
   if (!asking) throw conflict('factor.problem.noPasskeys')
   const {key, values} = deviceOf(ctx.get('User-Agent'))

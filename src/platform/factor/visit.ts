@@ -35,10 +35,11 @@ export async function visitOf(ctx: Ctx, parts: Parts) {
 export type Visit = Awaited<ReturnType<typeof visitOf>>
 
 /** Where a proof is given, before one comes `back` to the page that asked for it. */
-export const proofFor = ({atGate, to}: Visit, back: string): string => leadingTo(addresses.proof, atGate ? to : back)
+export const proofFor = ({atGate, to}: Visit, back = addresses.own): string =>
+  leadingTo(addresses.proof, atGate ? to : back)
 
 /** The visit of a change. @throws Refusal conflict, which leads to the proof, unless there was one lately */
-export async function freshVisitOf(ctx: Ctx, parts: Parts, back: string): Promise<Visit> {
+export async function freshVisitOf(ctx: Ctx, parts: Parts, back = addresses.own): Promise<Visit> {
   const visit = await visitOf(ctx, parts)
   if (!visit.isFresh) throw conflict('factor.problem.meanwhile', {location: proofFor(visit, back)})
   return visit

@@ -22,6 +22,8 @@ export type State = {
   uploads: Upload[]
   /** Why the files that were sent were not read. The fields were, so that the form can be shown with them. */
   unread?: Refusal
+  /** It came with a token, whether or not that works. */
+  byProgram?: true
   /** For a request with a token: whether the token may read this path. */
   reaches?(path: string): boolean
   /** Answers a GET of another address within the same request. */

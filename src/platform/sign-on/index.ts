@@ -40,13 +40,9 @@ export const signOn: Slice = {
     if (!provider || subject !== 'Account' || id !== actor.accountId) return []
     return [await (await ownLink()).ownLinkCard(parts, provider, id, lang)]
   },
-  listeners: (parts) => [
+  listeners: [
     {hears: ['Account'], listen: later(async () => (await actions()).endLinksOfHandedOver)},
-    {
-      hears: ['RoleGrant', 'Mandate'],
-      async listen(work) {
-        if (parts.config.provider) await (await actions()).endLinksOfEmpowered(work)
-      },
-    },
+    // also without a provider: a command may run without the server's environment
+    {hears: ['RoleGrant', 'Mandate'], listen: later(async () => (await actions()).endLinksOfEmpowered)},
   ],
 }

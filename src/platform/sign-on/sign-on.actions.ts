@@ -109,8 +109,12 @@ export async function endLink(work: Work, accountId: string): Promise<boolean> {
 
 /** An account that was reset, or tied to another file, may have another owner now. */
 export async function endLinksOfHandedOver(work: Work, events: readonly Recorded[]): Promise<void> {
-  for (const {type, subjectId} of events)
-    if (/^identity\.account\.(link-used|tied)$/.test(type) && (await endLink(work, subjectId))) await work.flush()
+  for (const {type, subjectId} of events) {
+    if (!/^identity\.account\.(link-used|tied)$/.test(type) || !(await endLink(work, subjectId))) continue
+    // a one-time link has ended the sessions already, and opened its owner's
+    if (type.endsWith('tied')) await endSessions(work.db, subjectId)
+    await work.flush()
+  }
 }
 
 /** Whoever came in without the password must not be inside when the account gets power. */

@@ -39,7 +39,7 @@ const forgetJob = 'traffic.forget'
 
 export const traffic: Slice = {
   name: 'traffic',
-  passes: noteRequests,
+  watches: noteRequests,
   pages: {under: ['traffic'], read: async () => (await import('./traffic.routes.ts')).trafficRoutes},
   records: logs.record,
   judged: [judgedLog],

@@ -1,5 +1,6 @@
 // Requests are noted in memory and written together a moment later, so that no page waits for the log.
 import type {Ctx} from '../../platform/http/context.ts'
+import {doorsOf} from '../../platform/http/doors.ts'
 import {Refusal, statusOf} from '../../platform/refusal.ts'
 import type {Parts, Slice} from '../../platform/slice.ts'
 import {insertLines} from './traffic.store.ts'
@@ -17,13 +18,12 @@ const waiting = new WeakMap<Parts, Waiting>()
 const waitingIn = (parts: Parts): Waiting =>
   waiting.get(parts) ?? (waiting.set(parts, {lines: [], writing: Promise.resolve()}).get(parts) as Waiting)
 
-/** The public pages for complaints are answered before this is reached. */
-export const noteRequests: NonNullable<Slice['passes']> = (parts) => {
+export const noteRequests: NonNullable<Slice['watches']> = (parts) => {
   const {lines} = waitingIn(parts)
+  const doors = doorsOf(parts).map(({under}) => under)
   return async function noteRequest(ctx, next) {
     const {method, path, state} = ctx
-    // a stranger who only looks may be on his way to complain
-    if (!isLogged(path) || (state.account === null && method !== 'POST')) return next()
+    if (!isLogged(path, doors)) return next()
     const at = parts.clock.now()
     let status = 500
     try {
@@ -36,7 +36,9 @@ export const noteRequests: NonNullable<Slice['passes']> = (parts) => {
       const {id: accountId = null, name: actor = null} = state.account ?? {}
       const address = state.address.slice(0, 60).trim()
       const page = pageOf(path, (ctx as Ctx).routerPath)
-      if (lines.length < mostWaiting) lines.push({at, accountId, actor, address, method, page, status})
+      // a stranger who only looks may be on his way to complain
+      const onlyLooks = accountId === null && method !== 'POST' && !state.byProgram
+      if (!onlyLooks && lines.length < mostWaiting) lines.push({at, accountId, actor, address, method, page, status})
     }
   }
 }

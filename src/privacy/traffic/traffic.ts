@@ -40,7 +40,8 @@ const onlyByArea = ['damrongtham']
 
 const areaOf = (path: string) => path.split('/', 2)[1]?.toLowerCase() ?? ''
 
-export const isLogged = (path: string): boolean => !unlogged.includes(areaOf(path))
+/** @param doors the first words of the public pages for complaints */
+export const isLogged = (path: string, doors: string[]): boolean => ![...unlogged, ...doors].includes(areaOf(path))
 
 /** @param route the pattern that answered, if any did */
 export function pageOf(path: string, route: unknown): string {

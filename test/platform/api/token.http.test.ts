@@ -1,20 +1,25 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Role} from '../../../src/platform/access/actor.ts'
+import {nameInTrail, type Role} from '../../../src/platform/access/actor.ts'
 import {makeToken} from '../../../src/platform/api/token.actions.ts'
-import {mostTokens} from '../../../src/platform/api/token.ts'
+import {longestName, mostTokens} from '../../../src/platform/api/token.ts'
 import {newId} from '../../../src/platform/ids.ts'
 import {inWork} from '../../../src/platform/work.ts'
+import {writeTraffic} from '../../../src/privacy/traffic/recorder.ts'
 import {type Client, serve, testParts} from '../../support/app.ts'
 import {villager} from '../../support/centre.ts'
 import {consoleCaller} from '../../support/console.ts'
+import {onceOf} from '../../support/database.ts'
 import {refusedAt} from '../../support/dockets.ts'
+import {codeOf, factorOffice} from '../../support/factor.ts'
 import {linkOffice} from '../../support/links.ts'
 import {person} from '../../support/people.ts'
 import {onDay, takeOver} from '../../support/secrecy.ts'
+import {giveAddress, withMail} from '../../support/smtp.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
 import {programOf, programWith, usualToken} from '../../support/tokens.ts'
 import {seededUnits} from '../../support/units.ts'
 
+const once = onceOf(test)
 const officials = '/personnel/officials'
 
 async function office(t: ExecutionContext) {
@@ -57,6 +62,48 @@ test('all that is wrong with a new token is told at once, and their number is li
   t.regex((await hr.post('/account/tokens', {...usualToken, lastDay: ''})).text, /value="รายงานใน Excel"/)
   for (let made = 0; made < mostTokens; made++) await programOf(hr, {lastDay: '2028-01-15'})
   t.is((await hr.postJson('/account/tokens', usualToken)).status, 409)
+})
+
+once('whoever finds a session open makes no token without a fresh proof', async (t) => {
+  const {parts, owner, wait} = await factorOffice(t)
+  const {client, key} = await owner(['hr-head'])
+  const proof = '/sign-in/factor?to=%2Faccount%2Ftokens%2Fnew'
+  wait(600)
+  t.is((await client.get('/account/tokens/new')).location, proof)
+  t.is((await client.post('/account/tokens', usualToken)).location, proof)
+  t.deepEqual((await listOf(client)).items, [])
+  t.is((await client.post(proof, {code: codeOf(key, parts.clock.now())})).location, '/account/tokens/new')
+  t.is((await client.post('/account/tokens', usualToken)).status, 201)
+})
+
+once('its owner is told of a new token by a mail that holds neither it nor its name', async (t) => {
+  const {parts, hr} = await office(t)
+  const smtp = await withMail(t, parts)
+  await giveAddress(parts, hr.accountId, 'somsri@office.example')
+  const {secret} = await programOf(hr)
+  const mails = await smtp.deliver()
+  const [subject, links] = ['มีการสร้างโทเค็นสำหรับบัญชีของท่าน', ['https://mukda.example.go.th/account/tokens']]
+  t.like(mails, {length: 1, 0: {rcpt: 'somsri@office.example', subject, links}})
+  t.notRegex(`${mails[0]?.text}${mails[0]?.html}`, new RegExp(`${secret}|${usualToken.name}`))
+})
+
+once('refused tokens stand in the traffic log, but not on the way to a docket or a complaint', async (t) => {
+  const {parts, hr} = await office(t)
+  const [program, wrong] = [await programOf(hr), programWith(hr, 'mukda_wrong')]
+  for (const each of [program, wrong]) for (const path of ['/accounts', '/integrity', '/report']) await each.get(path)
+  await hr.post('/account/tokens', {}, {origin: 'http://elsewhere.invalid'})
+  await hr.post('/report', {}, {origin: ''})
+  await writeTraffic(parts)
+  t.deepEqual(await parts.db.selectFrom('trafficLine').select(['actor', 'status']).orderBy('id').execute(), [
+    {actor: 'นางสมศรี ใจดี', status: 201},
+    {actor: `นางสมศรี ใจดี (API: ${usualToken.name} #${program.id.slice(-6)})`, status: 403},
+    {actor: null, status: 401},
+    {actor: null, status: 403},
+  ])
+})
+
+once('the longest names of owner and token fit into the trail', (t) => {
+  t.is(nameInTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(longestName)}}).length, 255)
 })
 
 test('a token keeps to its areas and its access, and to what its account may do today', async (t) => {
@@ -113,6 +160,7 @@ test('a cookie counts for nothing beside a token, and without one still needs ou
   const {secret} = await programOf(await as())
   t.is((await hr.get('/personnel/orders', {authorization: `Bearer ${secret}`})).status, 403)
   t.is((await hr.get('/personnel/orders', {authorization: 'Bearer of-a-proxy'})).status, 200)
+  t.is((await hr.as(null).get('/sign-in', {authorization: 'Bearer of-a-proxy'})).status, 200)
   const {status, headers, json} = await programWith(hr, 'wrong').get(officials)
   t.deepEqual([status, json().error.kind], [401, 'unauthenticated'])
   t.regex(headers.get('www-authenticate') ?? '', /^Bearer/)

@@ -99,7 +99,7 @@ test('factors are changed only after a fresh proof: by password at first, then b
   const proof = '/sign-in/factor?to=%2Faccount%2Ffactor'
   wait(600)
   t.is((await client.get('/account/factor')).location, proof)
-  t.is((await client.get('/sign-in/factor/app')).status, 302)
+  for (const step of ['app', 'passkey']) t.is((await client.get(`/sign-in/factor/${step}`)).location, proof)
   t.is((await client.post(proof, {password: 'another one'})).status, 422)
   t.is((await client.post(proof, {password})).location, '/account/factor')
   const first = await addApp(client)

@@ -76,14 +76,14 @@ test('the command line frees an administrator, and is no second person', async (
   t.true(await isIn(auditor.client))
 })
 
-test('a token is made only once a factor that is due was given, and ends with a reset', async (t) => {
+test('a token or a feed is made only once a factor that is due was given, and the token ends with a reset', async (t) => {
   const {parts, nobody, asAdmin, demand, addApp} = await factorOffice(t)
   const who = await person(parts, {roles: ['hr-head']})
   const client = nobody.as(who.cookie)
   const make = () =>
     client.postJson(tokensAddress, {name: 'ตาราง', areas: ['personnel'], access: 'read', lastDay: '1/3/2570'})
   await demand(['hr-head'])
-  t.is((await make()).status, 409)
+  t.deepEqual([(await make()).status, (await client.postJson('/account/calendar')).status], [409, 409])
   await addApp(client)
   const headers = {authorization: `Bearer ${(await make()).json().token}`, accept: 'application/json'}
   t.is((await nobody.get('/personnel/officials', headers)).status, 200)

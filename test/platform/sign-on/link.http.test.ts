@@ -1,6 +1,8 @@
 import test from 'ava'
+import {tieAccount} from '../../../src/platform/identity/account.actions.ts'
 import {grantRole, linkFor} from '../../../src/platform/identity/index.ts'
 import {inWork} from '../../../src/platform/work.ts'
+import {codeOf} from '../../support/factor.ts'
 import {idOf} from '../../support/personnel-file.ts'
 import {giveAddress, minutesLater} from '../../support/smtp.ts'
 import {programOf} from '../../support/tokens.ts'
@@ -59,7 +61,7 @@ test('whoever has the national id of the governor’s file gets in only with the
 })
 
 test('a link made without the password ends with its sessions and tokens once the account gets a role', async (t) => {
-  const {parts, client, pid, unitId, browser, somchai, admin} = await office(t)
+  const {parts, client, provider, pid, unitId, browser, somchai, admin} = await office(t)
   const his = browser()
   await his.signOn(pid)
   const program = await programOf(client.as(his.cookies()))
@@ -71,10 +73,38 @@ test('a link made without the password ends with its sessions and tokens once th
     toDay: null,
     reason: 'ย้าย',
   } as const
+  // as by a command that knows of no provider
+  parts.config.provider = null
   await inWork(parts, admin.caller, (work) => grantRole(work, somchai.accountId, grant))
+  parts.config.provider = provider.config
   t.is((await program.get('/personnel/officials')).status, 401)
   t.is((await his.go('/account')).at.pathname, '/sign-in')
   t.is((await browser().signOn(pid)).at.pathname, proof)
+})
+
+test('whoever came in by a file is out once the account is tied to another', async (t) => {
+  const {parts, pid, browser, somchai, admin} = await office(t)
+  const his = browser()
+  await his.signOn(pid)
+  await inWork(parts, admin.caller, (work) => tieAccount(work, somchai.accountId, {officialId: null}))
+  t.is((await his.go('/account')).at.pathname, '/sign-in')
+})
+
+test('the provider leads only to the gate of the second factor, the first time and again', async (t) => {
+  const {parts, client, pid, browser, somchai} = await office(t, ['hr-head'])
+  const [own, gate] = [client.as(somchai.cookie), '/sign-in/factor']
+  const {key} = (await own.getJson(`${gate}/app`)).json()
+  const {codes} = (await own.postJson(`${gate}/app`, {code: codeOf(key, parts.clock.now())})).json()
+  const [first, again] = [browser(), browser()]
+  await first.signOn(pid, '/sign-on?to=/account')
+  const arrived = [
+    [first, await first.go(proof, {accountName: 'somchai', password}), codeOf(key, parts.clock.now(), 30)],
+    [again, await again.signOn(pid, '/sign-on?to=/account'), codes.split('\n')[0]],
+  ] as const
+  for (const [his, {at}, code] of arrived) {
+    t.deepEqual([at.pathname, (await his.go('/personnel/officials')).at.pathname], [gate, gate])
+    t.is((await his.go(at.href, {code})).at.pathname, '/account')
+  }
 })
 
 test('a second person with the id of a linked account, and the first after he ended his link, need the password', async (t) => {
