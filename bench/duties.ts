@@ -1,18 +1,16 @@
 // Measures the page of a year with 500 items, each with an owner and live evidence. On the embedded database.
+import {IncomingMessage, ServerResponse} from 'node:http'
+import {Socket} from 'node:net'
+import {createApp} from '../src/app.ts'
 import {evidence, itemsOf} from '../src/duties/duty.store.ts'
 import {assignItems} from '../src/duties/item/item.actions.ts'
-import {standingOfYear, yearQuery} from '../src/duties/item/standing.store.ts'
-import {itemRows} from '../src/duties/item/standing.ts'
-import {askPlainly} from '../src/platform/db/kept-query.ts'
-import {translator} from '../src/platform/messages/index.ts'
 import {dutyOffice} from '../test/support/duties.ts'
-import {countQueries} from '../test/support/queries.ts'
 import {mediansOf, report} from './ratio.ts'
+import {statementsOf} from './statements.ts'
 
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof dutyOffice>[0]
 const {parts, hr, list, year, bySystem} = await dutyOffice(t)
-const {db, clock} = parts
 const item = (at: number) => ({code: `O${at}`, title: `รายงานผลการดำเนินงานประจำปี ข้อ ${at}`, due: '04-30'})
 list(
   'ethics',
@@ -31,14 +29,20 @@ await bySystem(async (work) => {
   )
 })
 
-const {sql, parameters} = yearQuery(db, dutyId).compile()
-const [own = 0, bare = 0, page = 0] = await mediansOf(
-  async () => itemRows(await standingOfYear(db, dutyId), clock.today(), translator('th')),
-  () => askPlainly(db, sql, parameters),
-  () => hr.get(address),
-)
-const queries = countQueries(parts)
-await hr.get(address)
-const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the whole page ${page.toFixed(1)} ms in ${queries.count()} queries`
-report({name: '500 items of a year / their SQL', ratio: own / bare, limit: 2, atLeast: false, detail})
+const answer = createApp(parts).callback()
+
+/** The whole request within the program, up to the text of the page: without a network and a client. */
+async function page(): Promise<void> {
+  const request = Object.assign(new IncomingMessage(new Socket()), {method: 'GET', url: address})
+  request.headers = {host: 'localhost', accept: 'text/html', cookie: hr.cookie}
+  const response = new ServerResponse(request)
+  await answer(request, response)
+  if (response.statusCode !== 200) throw new Error(`the page answered ${response.statusCode}`)
+}
+
+for (let round = 0; round < 300; round++) await page()
+const {count, plainly} = await statementsOf(parts, page)
+const [own = 0, bare = 0] = await mediansOf(page, plainly)
+const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms`
+report({name: `a year of 500 items / its ${count} statements`, ratio: own / bare, limit: 2, atLeast: false, detail})
 for (const close of closing.reverse()) await close()

@@ -1,9 +1,7 @@
 // Measures the search among a million findings and matters (or as many as are given) against its statements run
 // plainly, and a write with and without the index. On the embedded database.
-import {type CompiledQuery, DeduplicateJoinsPlugin, DefaultQueryExecutor} from 'kysely'
 import {searchTextOf} from '../src/damrongtham/matter/matter.actions.ts'
 import {insertMany} from '../src/platform/db/kept-insert.ts'
-import {askPlainly} from '../src/platform/db/kept-query.ts'
 import {newId} from '../src/platform/ids.ts'
 import {search} from '../src/platform/search/index.ts'
 import {wordsOf} from '../src/platform/search/search.ts'
@@ -14,6 +12,7 @@ import {partsOn, serve} from '../test/support/app.ts'
 import {audited, finding} from '../test/support/findings.ts'
 import {searchFor, shelve} from '../test/support/search.ts'
 import {median, mediansOf, report} from './ratio.ts'
+import {statementsOf} from './statements.ts'
 
 const count = Number(process.argv[2] ?? 1_000_000)
 const closing: (() => unknown)[] = []
@@ -48,33 +47,17 @@ const began = performance.now()
 await shelve(parts)
 process.stdout.write(`${count} records were indexed in ${Math.round((performance.now() - began) / 1000)} s\n`)
 
-async function statementsOf(act: () => Promise<unknown>): Promise<CompiledQuery[]> {
-  const seen: CompiledQuery[] = []
-  const {executeQuery} = DefaultQueryExecutor.prototype
-  DefaultQueryExecutor.prototype.executeQuery = function (this: DefaultQueryExecutor, query) {
-    seen.push(query)
-    return executeQuery.call(this, query) as never
-  }
-  await act()
-  DefaultQueryExecutor.prototype.executeQuery = executeQuery
-  return seen
-}
-
 const year = {from: addDays(clock.today(), -2000), to: addDays(clock.today(), -1635)}
 const questions = [['ฟาร์ม'], ['นอกระบบ 4324'], [String(count - 4000)], ['ถน'], ['ทับซ้อน', year], ['ไม่มีคำนี้']] as const
 for (const [q, days] of questions) {
   const question = {words: wordsOf(q), from: null, to: null, ...days, after: null, limit: 31, lang: 'th'} as const
-  const ask = async (on = parts) => {
-    for (const kind of ['findings', 'matters'] as const) await hitsOf(on, governor.caller.ability, kind, question)
+  const ask = async () => {
+    for (const kind of ['findings', 'matters'] as const) await hitsOf(parts, governor.caller.ability, kind, question)
   }
-  // with a plugin, no statement is read at once past the executor
-  const statements = await statementsOf(() => ask({...parts, db: db.withPlugin(new DeduplicateJoinsPlugin())}))
-  const plainly = async () => {
-    for (const {sql, parameters} of statements) await askPlainly(db, sql, parameters)
-  }
+  const {count: statements, plainly} = await statementsOf(parts, ask)
   const [own = 0, bare = 0, page = 0] = await mediansOf(ask, plainly, () => governor.client.get(searchFor(q)))
   const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page of all kinds ${page.toFixed(1)} ms`
-  report({name: `${q} / its ${statements.length} statements`, ratio: own / bare, limit: 3, atLeast: false, detail})
+  report({name: `${q} / its ${statements} statements`, ratio: own / bare, limit: 3, atLeast: false, detail})
 }
 
 const without = await serve(t, partsOn(db, {keys: parts.keys, slices: slices.filter((slice) => slice !== search)}))

@@ -192,7 +192,7 @@ test('an item waits for its owner, and for its keeper when it is late, has no ow
   t.deepEqual([months.length, months[1].due[0].label], [12, 'ก แผน'])
 })
 
-test('the page of a year costs the same queries with 500 items as with two', async (t) => {
+test('the page of a year costs the same queries with 500 items as with two, and shows them in parts', async (t) => {
   const {parts, hr, list, year, duty} = await office(t)
   list(
     'development',
@@ -209,4 +209,9 @@ test('the page of a year costs the same queries with 500 items as with two', asy
     return queries.count()
   }
   t.is(await cost(large.address), await cost(duty.address))
+
+  const codesOn = async (query: string) => (await hr.get(large.address + query)).text.match(/(?<=">ข้อ)\d+(?= [^–])/g)
+  const from = (start: number) => Array.from({length: 50}, (_, at) => String(start + at))
+  t.deepEqual([await codesOn(''), await codesOn('?part=10'), await codesOn('?part=x')], [from(0), from(450), from(0)])
+  t.is((await hr.getJson(large.address)).json().items.length, 500)
 })

@@ -2,6 +2,7 @@
 import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import {keptQuery} from '../../platform/db/kept-query.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {itemSubject} from '../duty.ts'
 import {hasLeft} from './owner.store.ts'
@@ -22,10 +23,11 @@ const standing = (db: Reader) =>
         .as('evidence'),
     )
 
-export const yearQuery = (db: Reader, dutyId: string) =>
-  standing(db).where('dutyId', '=', dutyId).orderBy('dutyItem.position')
+const ofYear = keptQuery((db, {dutyId}: {dutyId: string}) =>
+  standing(db).where('dutyId', '=', dutyId).orderBy('dutyItem.position'),
+)
 
-export const standingOfYear = (db: Reader, dutyId: string) => yearQuery(db, dutyId).execute()
+export const standingOfYear = (db: Reader, dutyId: string) => ofYear(db, {dutyId})
 
 export const standingOfItem = (db: Reader, id: string) =>
   standing(db).where('dutyItem.id', '=', id).executeTakeFirstOrThrow()

@@ -1,9 +1,10 @@
 // The items of a kind of duty, as dated files: `<kind>/<fiscal year>.json` among the rules or in the office's own folder.
 import {hash} from 'node:crypto'
-import {existsSync, readdirSync, readFileSync} from 'node:fs'
+import {existsSync, readdirSync, readFileSync, statSync} from 'node:fs'
 import {join} from 'node:path'
 import {fileURLToPath} from 'node:url'
 import {z} from 'zod'
+import {keptFor} from '../../platform/kept.ts'
 import {Refusal} from '../../platform/refusal.ts'
 import {certainties} from '../../platform/rules/rule.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -63,10 +64,20 @@ function jsonIn(path: string): unknown {
   }
 }
 
+type ListFile = NonNullable<ReturnType<typeof fileFor>>
+
+const kept = keptFor<Parts['config'], List>(50)
+
 /** The list for a year, in the columns that keep it. @throws Refusal conflict: there is none, or its file is wrong */
 export function listFor(parts: Pick<Parts, 'config'>, kind: DutyKind, fiscalYear: number) {
   const file = fileFor(parts, kind, fiscalYear)
   if (!file) throw new Refusal('conflict', {key: 'duty.noList', values: {year: fiscalYear}})
+  const path = join(file.folder, file.name)
+  const {ctimeNs, size} = statSync(path, {bigint: true, throwIfNoEntry: false}) ?? {}
+  return kept(parts.config, `${path} ${ctimeNs} ${size} ${fiscalYear}`, () => readList(file, kind, fiscalYear))
+}
+
+function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {
   const read = listFile.safeParse(jsonIn(join(file.folder, file.name)))
   if (!read.success) {
     const places = read.error.issues.map(({path, message}) => `${path.join('.')}: ${message}`).join('; ')
@@ -91,7 +102,7 @@ export function listFor(parts: Pick<Parts, 'config'>, kind: DutyKind, fiscalYear
   }
 }
 
-export type List = ReturnType<typeof listFor>
+export type List = ReturnType<typeof readList>
 type Listed = List['items'][number]
 
 /** What an owner has answered to. A due day is the office's own once the year is open. */

@@ -1,14 +1,15 @@
 import {can} from '../../platform/access/ability.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import {show} from '../../platform/http/page.ts'
+import {show, wantsJson} from '../../platform/http/page.ts'
+import {queryOf} from '../../platform/http/query.ts'
 import {panelsOf} from '../../platform/panels.ts'
 import {type Message, Refusal} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {dutyName} from '../duty.store.ts'
 import {type DutyTable, dutyAddress, dutySubject} from '../duty.ts'
-import {standingOfYear} from '../item/standing.store.ts'
+import {type Standing, standingOfYear} from '../item/standing.store.ts'
 import {itemRows, tally} from '../item/standing.ts'
 import {listFor} from '../list/list.ts'
 import {works} from '../works.ts'
@@ -33,6 +34,21 @@ function newsOfList(parts: Parts, {kind, fiscalYear, listHash}: DutyTable): {cha
   }
 }
 
+const onePart = 50
+
+/** People see a long year in parts, each named by its first and last code; programs get all of it. */
+function partOf(ctx: Ctx, id: string, all: Standing[]) {
+  if (all.length <= onePart || wantsJson(ctx)) return {shown: all, tabs: []}
+  const parts = [...Map.groupBy(all, (_, at) => Math.floor(at / onePart)).values()]
+  const shown = parts[Number(queryOf(ctx).part) - 1] ?? parts[0] ?? []
+  const tabs = parts.map((part, at) => ({
+    label: `${part[0]?.code} – ${part.at(-1)?.code}`,
+    href: `${dutyAddress(id)}?part=${at + 1}#items`,
+    current: part === shown,
+  }))
+  return {shown, tabs}
+}
+
 async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
   const reading = await openedYear(ctx, parts)
   const {duty, caller, may, lang, t, above} = reading
@@ -43,10 +59,10 @@ async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
     panelsOf(parts, caller, {subject: dutySubject, id}, lang),
     timelineFor(parts, caller, dutySubject, id, lang, 5),
   ])
-  const counts = tally(all, today)
+  const [counts, {shown, tabs}] = [tally(all, today), partOf(ctx, id, all)]
   const {changed, wrong} = may.keep ? newsOfList(parts, duty) : {changed: false, wrong: null}
-  const way = (shown: boolean, name: string, next = false) =>
-    shown ? [{name, label: t(`duty.way.${name}`), href: `${dutyAddress(id)}/${name}`, next}] : []
+  const way = (offered: boolean, name: string, next = false) =>
+    offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyAddress(id)}/${name}`, next}] : []
   const ways = [
     ...way(changed, 'list', true),
     ...way(may.keep, 'owners', counts.orphans > 0),
@@ -72,7 +88,8 @@ async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
     head: Object.fromEntries(
       ['title', 'dueOn', 'evidence', 'state'].map((name) => [name, t(`dutyItem.field.${name}`)]),
     ),
-    items: itemRows(all, today, t),
+    tabs,
+    items: itemRows(shown, today, t),
     facts: [
       fact('listYear', String(duty.listYear), duty.listYear < fiscalYear ? t('duty.olderList') : null),
       fact('listSource', duty.listSource),

@@ -1,0 +1,23 @@
+import {type CompiledQuery, DeduplicateJoinsPlugin, DefaultQueryExecutor} from 'kysely'
+import {askPlainly} from '../src/platform/db/kept-query.ts'
+import type {Parts} from '../src/platform/slice.ts'
+
+/** The statements that `act` reads with, and a way to run just these. */
+export async function statementsOf(parts: Parts, act: () => Promise<unknown>) {
+  const {db} = parts
+  const seen: CompiledQuery[] = []
+  const {executeQuery} = DefaultQueryExecutor.prototype
+  DefaultQueryExecutor.prototype.executeQuery = function (this: DefaultQueryExecutor, query) {
+    seen.push(query)
+    return executeQuery.call(this, query) as never
+  }
+  // with a plugin, no statement is read at once past the executor
+  parts.db = db.withPlugin(new DeduplicateJoinsPlugin())
+  await act()
+  parts.db = db
+  DefaultQueryExecutor.prototype.executeQuery = executeQuery
+  const plainly = async () => {
+    for (const {sql, parameters} of seen) await askPlainly(db, sql, parameters)
+  }
+  return {count: seen.length, plainly}
+}
