@@ -1,13 +1,15 @@
 // Sends a digest to each of 5,000 people of the example province through a real mail server, while somebody opens pages.
-// The mail server runs in this process, so its work counts against the pages too. `node bench/digests.ts 200` is smaller.
+// `node bench/digests.ts 200` is smaller.
 import {setTimeout as pause} from 'node:timers/promises'
 import {planJob, startJobs} from '../src/platform/jobs/index.ts'
 import {mail} from '../src/platform/mail/index.ts'
 import {digestJob} from '../src/platform/notice/planning.ts'
 import {serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
-import {withNotices} from '../test/support/notices.ts'
+import {mailOf} from '../test/support/notices.ts'
 import {person, signedIn} from '../test/support/people.ts'
+import {giveAddress} from '../test/support/smtp.ts'
+import {mailServer} from './mail-server.ts'
 import {mediansOf, report} from './ratio.ts'
 
 const people = Number(process.argv[2] ?? 5000)
@@ -25,13 +27,15 @@ for (let at = 0; at < people; at++) {
 }
 const task = {label: {key: 'appraisal.tile.self'}, about: {key: 'home.title'}, href: '/', dueOn: '2027-02-01'}
 parts.slices = [...parts.slices, {name: 'everybody', tasks: async () => [task]}]
-const {smtp} = await withNotices(t, parts)
+const server = await mailServer(t)
+parts.config.mail = server
+for (const {id} of await parts.db.selectFrom('account').select('id').execute()) await giveAddress(parts, id, mailOf(id))
 const client = await signedIn(parts, await serve(t, parts), 'hr-officer')
 
 /** The mean, since a page that waits behind the digests is what people feel. */
-async function pagesWhile(goesOn: (opened: number) => boolean): Promise<number> {
+async function pagesWhile(goesOn: (opened: number) => boolean | Promise<boolean>): Promise<number> {
   let [opened, sum] = [0, 0]
-  for (; goesOn(opened); opened++) {
+  for (; await goesOn(opened); opened++) {
     const start = performance.now()
     await client.get(opened % 2 ? '/' : '/personnel/officials')
     sum += performance.now() - start
@@ -40,19 +44,25 @@ async function pagesWhile(goesOn: (opened: number) => boolean): Promise<number> 
   return sum / opened
 }
 
+const sent = parts.db
+  .selectFrom('mail')
+  .select(({fn}) => fn.countAll<number>().as('count'))
+  .where('state', '=', 'sent')
+const arrived = async () => Number((await sent.executeTakeFirstOrThrow()).count)
+
 const jobs = startJobs(parts)
 await mail.start?.(parts)
 await pagesWhile((opened) => opened < 100)
 const before = await pagesWhile((opened) => opened < 100)
 const start = performance.now()
 await planJob(parts.db, {kind: digestJob, slot: digestJob})
-const busy = await pagesWhile(() => smtp.received.length < people && performance.now() - start < 900_000)
+const busy = await pagesWhile(async () => (await arrived()) < people && performance.now() - start < 900_000)
 const seconds = (performance.now() - start) / 1000
 await pause(3000)
 const quiet = (before + (await pagesWhile((opened) => opened < 100))) / 2
 await Promise.all([jobs.stop(), mail.stop?.(parts)])
 
-const detail = `${smtp.received.length} digests in ${seconds.toFixed(0)} s`
+const detail = `${await arrived()} digests in ${seconds.toFixed(0)} s`
 report({name: 'seconds for 5,000 digests', ratio: (seconds * 5000) / people, limit: 300, atLeast: false, detail})
 const pages = `${busy.toFixed(1)} and ${quiet.toFixed(1)} ms`
 report({name: 'a page during the digests / without', ratio: busy / quiet, limit: 1.2, atLeast: false, detail: pages})
@@ -69,7 +79,7 @@ const saving = (config: typeof parts.config.mail) => async () => {
   })
   if (status !== 303) throw new Error(`saving answered ${status}`)
 }
-const [on = Number.NaN, off = Number.NaN] = await mediansOf(saving(smtp.config), saving(null))
+const [on = Number.NaN, off = Number.NaN] = await mediansOf(saving(server), saving(null))
 const saved = `${on.toFixed(2)} and ${off.toFixed(2)} ms`
 report({name: 'saving with notices / without', ratio: on / off, limit: 1.1, atLeast: false, detail: saved})
 for (const close of closing.reverse()) await close()

@@ -1,57 +1,46 @@
 // Sends 5,000 mails (or as many as are named) over TLS to a server in another process, while somebody opens pages.
-import {fork} from 'node:child_process'
-import {once} from 'node:events'
 import {setTimeout as pause} from 'node:timers/promises'
 import {queueMail, sendDue} from '../src/platform/mail/index.ts'
 import {apartMs} from '../src/platform/mail/keep-sending.ts'
-import type {MailConfig} from '../src/platform/mail/mail-config.ts'
-import type {Parts} from '../src/platform/slice.ts'
 import {inWork} from '../src/platform/work.ts'
 import {serve, testParts} from '../test/support/app.ts'
 import {person} from '../test/support/people.ts'
-import {withMail} from '../test/support/smtp.ts'
+import {mailServer} from './mail-server.ts'
 import {median, report} from './ratio.ts'
 
 const count = Number(process.argv[2] ?? 5000)
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
 
-async function measure(): Promise<void> {
-  const server = fork(import.meta.filename)
-  closing.push(() => server.kill())
-  const parts = await testParts(t)
-  parts.config.mail = (await once(server, 'message'))[0] as MailConfig
-  const {caller, cookie} = await person(parts)
-  const client = (await serve(t, parts)).as(cookie)
-  const pagesDuring = async (act: Promise<unknown>) => {
-    const taken: number[] = []
-    for (const over = act.then(() => true); !(await Promise.race([over, pause(23, false)])); ) {
-      const start = performance.now()
-      await client.get('/')
-      taken.push(performance.now() - start)
-    }
-    return median(taken)
+const parts = await testParts(t)
+parts.config.mail = await mailServer(t)
+const {caller, cookie} = await person(parts)
+const client = (await serve(t, parts)).as(cookie)
+const pagesDuring = async (act: Promise<unknown>) => {
+  const taken: number[] = []
+  for (const over = act.then(() => true); !(await Promise.race([over, pause(23, false)])); ) {
+    const start = performance.now()
+    await client.get('/')
+    taken.push(performance.now() - start)
   }
-  await pagesDuring(pause(5000))
-  const before = await pagesDuring(pause(3000))
-  const words = {subject: 'งานที่รอท่านวันนี้', text: 'มีเรื่องรอท่านพิจารณา\n'.repeat(20)}
-  await inWork(parts, caller, async (work) => {
-    for (let at = 0; at < count; at++) await queueMail(work, parts, {to: {address: `n${at}@example.go.th`}, ...words})
-  })
-  const start = performance.now()
-  const sending = sendDue(parts, {apartMs})
-  const busy = await pagesDuring(sending)
-  const seconds = (performance.now() - start) / 1000
-  const quiet = (before + (await pagesDuring(pause(3000)))) / 2
-  const sent = await sending
-  const common = {
-    atLeast: false,
-    detail: `${sent} of ${count} sent; a page ${quiet.toFixed(1)} ms, then ${busy.toFixed(1)}`,
-  }
-  report({name: 'seconds for 5,000 mails', ratio: (seconds * 5000) / sent, limit: 300, ...common})
-  report({name: 'a page meanwhile', ratio: busy / quiet, limit: 1.2, ...common})
-  for (const close of closing.reverse()) await close()
+  return median(taken)
 }
-
-if (process.send) process.send((await withMail(t, {config: {}} as Parts)).config)
-else await measure()
+await pagesDuring(pause(5000))
+const before = await pagesDuring(pause(3000))
+const words = {subject: 'งานที่รอท่านวันนี้', text: 'มีเรื่องรอท่านพิจารณา\n'.repeat(20)}
+await inWork(parts, caller, async (work) => {
+  for (let at = 0; at < count; at++) await queueMail(work, parts, {to: {address: `n${at}@example.go.th`}, ...words})
+})
+const start = performance.now()
+const sending = sendDue(parts, {apartMs})
+const busy = await pagesDuring(sending)
+const seconds = (performance.now() - start) / 1000
+const quiet = (before + (await pagesDuring(pause(3000)))) / 2
+const sent = await sending
+const common = {
+  atLeast: false,
+  detail: `${sent} of ${count} sent; a page ${quiet.toFixed(1)} ms, then ${busy.toFixed(1)}`,
+}
+report({name: 'seconds for 5,000 mails', ratio: (seconds * 5000) / sent, limit: 300, ...common})
+report({name: 'a page meanwhile', ratio: busy / quiet, limit: 1.2, ...common})
+for (const close of closing.reverse()) await close()

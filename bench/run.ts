@@ -19,6 +19,7 @@ const measures = [
   'ledger',
   'report-flood',
   'mail',
+  'search',
 ]
 
 for (const measure of measures) {

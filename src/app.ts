@@ -7,6 +7,7 @@ import {doors} from './platform/http/doors.ts'
 import {failures} from './platform/http/failures.ts'
 import {sayFileLimit} from './platform/http/file-limit.ts'
 import {health} from './platform/http/health.ts'
+import {counted} from './platform/http/pages-first.ts'
 import {begin, logged} from './platform/http/request.ts'
 import {onlyHere, sameOrigin, securityHeaders} from './platform/http/security.ts'
 import {uploadMegabytes} from './platform/http/sent.ts'
@@ -18,6 +19,7 @@ import type {Parts} from './platform/slice.ts'
 export function createApp(parts: Parts): Koa<State> {
   const app = new Koa<State>()
   app.use(health(parts))
+  app.use(counted())
   app.use(begin(parts.config))
   app.use(logged(parts))
   app.use(securityHeaders(parts.config))

@@ -1,7 +1,6 @@
 // The two jobs that tell people: soon after a change, and each morning.
-import {setTimeout as pause} from 'node:timers/promises'
 import {inBatches} from '../db/batches.ts'
-import {gathered} from '../db/gathered.ts'
+import {pagesFirst} from '../http/pages-first.ts'
 import {actorOn} from '../identity/account-actor.ts'
 import type {JobRun, JobRunner} from '../jobs/index.ts'
 import {hasMail, mailLink, queueMail} from '../mail/index.ts'
@@ -78,20 +77,19 @@ async function tell(parts: Parts, {caller}: JobRun, people: readonly Addressee[]
   })
 }
 
-/** Pages come first: after each person the job rests several times as long as it worked. */
-const rest = {times: 8, mostMs: 35}
+/** 5,000 people take five minutes when pages are asked for without a break. */
+const mostWaitMs = 40
 
 /** Null where a slice failed, which must not keep the others from being told. */
 async function lookAt(parts: Parts, person: Addressee): Promise<Waiting[] | null> {
-  const began = performance.now()
+  const between = pagesFirst(mostWaitMs)
   try {
-    const db = gathered(parts.db)
-    const actor = await actorOn(db, person, parts.clock.today())
-    return await waitingFor(parts, {actor, ability: await parts.abilityOf(actor, db), address: null, requestId: null})
+    await between()
+    const actor = await actorOn(parts.db, person, parts.clock.today())
+    const caller = {actor, ability: await parts.abilityOf(actor, parts.db), address: null, requestId: null}
+    return await waitingFor(parts, caller, between)
   } catch (error) {
     parts.log.error({err: error}, 'notices')
     return null
-  } finally {
-    await pause(Math.min(rest.times * (performance.now() - began), rest.mostMs))
   }
 }

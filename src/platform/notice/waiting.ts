@@ -1,5 +1,4 @@
 // What waits for somebody, asked of the slices as 'my work' asks them, and stripped of all that is personal.
-import {gathered} from '../db/gathered.ts'
 import {blindIndex} from '../encryption.ts'
 import type {Parts, Slice, Task, Tile} from '../slice.ts'
 import {addDays, type Day, weekdayOf} from '../thai/day.ts'
@@ -7,16 +6,18 @@ import {waits} from '../tiles.ts'
 import type {Caller} from '../work.ts'
 import type {Waiting} from './notice.ts'
 
-/** @throws what a slice throws: half an answer would make the other half news later */
-export async function waitingFor(all: Parts, caller: Caller): Promise<Waiting[]> {
-  const parts = {...all, db: gathered(all.db)}
-  const asked = parts.slices.map(async (slice) => {
-    const [tiles = [], tasks = []] = await Promise.all([slice.tiles?.(parts, caller), slice.tasks?.(parts, caller)])
-    return [...tiles.filter(waits), ...tasks].flatMap((it) => stripped(parts, slice, it))
-  })
+/**
+ * `between` is awaited before each slice is asked.
+ * @throws what a slice throws: half an answer would make the other half news later
+ */
+export async function waitingFor(parts: Parts, caller: Caller, between?: () => Promise<void>): Promise<Waiting[]> {
   const found = new Map<string, Waiting>()
-  for (const it of (await Promise.all(asked)).flat())
-    found.set(it.key, {...it, count: it.count + (found.get(it.key)?.count ?? 0)})
+  for (const slice of parts.slices.filter(({tiles, tasks}) => tiles || tasks)) {
+    await between?.()
+    const [tiles = [], tasks = []] = await Promise.all([slice.tiles?.(parts, caller), slice.tasks?.(parts, caller)])
+    for (const it of [...tiles.filter(waits), ...tasks].flatMap((it) => stripped(parts, slice, it)))
+      found.set(it.key, {...it, count: it.count + (found.get(it.key)?.count ?? 0)})
+  }
   return [...found.values()]
 }
 
