@@ -1,7 +1,13 @@
 // What people do on many pages.
-import type {Page} from 'playwright-core'
+import type {Locator, Page} from 'playwright-core'
 
 export const workbookType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
+
+/** Clicks what leads to another page, and waits for all of it: a click alone ends when the page has begun to arrive. */
+export async function follow(to: Locator): Promise<void> {
+  await to.click()
+  await to.page().waitForLoadState()
+}
 
 export async function signIn(page: Page, accountName: string, password: string): Promise<void> {
   await page.getByLabel('ชื่อผู้ใช้').fill(accountName)
