@@ -98,7 +98,10 @@ export const audit: Slice = {
   monday: later(async () => (await import('./monday.store.ts')).mondayNews),
   panels: later(async () => (await import('./panels.ts')).panels),
   live: {'audit-results': later(async () => (await import('./annual-report/live.ts')).auditResults)},
-  search: {hears: ['Finding', 'Engagement', 'Unit'], sources: async () => (await import('./search.store.ts')).sources},
+  search: {
+    hears: ['Finding', 'Engagement', 'Unit', 'TortCase'],
+    sources: async () => (await import('./search.store.ts')).sources,
+  },
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
   jobs: {

@@ -3,12 +3,14 @@ import {type SqlBool, sql} from 'kysely'
 import {can, canSome} from '../platform/access/ability.ts'
 import {visible} from '../platform/access/visible.ts'
 import type {Reader} from '../platform/db/database.ts'
+import {translator} from '../platform/messages/index.ts'
 import {indexed} from '../platform/search/entry.store.ts'
 import {bangkokDay} from '../platform/thai/day.ts'
 import {agencyColumns, withAgency} from './agency.store.ts'
 import {agencyFindingAddress, noticeAddress} from './auditee/notice.ts'
 import {engagementAddress} from './engagement/engagement.ts'
 import {findingAddress, longParts} from './finding/finding.ts'
+import {tortAddress} from './tort/tort.ts'
 
 const findings = indexed({
   kind: 'findings',
@@ -57,4 +59,29 @@ const engagements = indexed({
   }),
 })
 
-export const sources = [findings, engagements]
+/** Whoever sees where a case stands sees the numbers of its letters; never who may be liable. */
+const tortLetters = indexed({
+  kind: 'letters',
+  part: 12,
+  table: 'tortStep',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('tortStep')
+      .innerJoin('tortCase', 'tortCase.id', 'tortStep.caseId')
+      .innerJoin('finding', 'finding.id', 'tortCase.findingId')
+      .select(['tortStep.id', 'tortStep.letter', 'tortStep.onDay', 'findingId', 'finding.title'])
+      .where('tortStep.letter', 'is not', null),
+  follows: {TortCase: 'tortStep.caseId'},
+  texts: ({letter}) => [letter],
+  day: ({onDay}) => onDay,
+  may: (ability) => canSome(ability, 'read', 'TortCase'),
+  readable: (ability) =>
+    sql<SqlBool>`(${visible(ability, 'read', 'TortCase', 'tortCase')} and ${visible(ability, 'inspect', 'Finding', 'finding')})`,
+  show: ({findingId, letter, title}, _, lang) => ({
+    href: `${tortAddress(findingId)}#steps`,
+    title: letter ?? '',
+    under: `${translator(lang)('tort.one')} · ${title}`,
+  }),
+})
+
+export const sources = [findings, engagements, tortLetters]

@@ -62,7 +62,7 @@ export const committee: Slice = {
     ...oversightRecords,
   },
   search: {
-    hears: [meetingSubject, 'Committee', resolutionSubject],
+    hears: [meetingSubject, 'Committee', resolutionSubject, 'OversightProject'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
   judged: [judgedCommittee, judgedMeeting, judgedResolution],

@@ -6,6 +6,7 @@ import {indexed} from '../platform/search/entry.store.ts'
 import {startOf} from '../platform/search/search.ts'
 import type {Source} from '../platform/search/source.ts'
 import {meetingAddress, meetingSubject} from './meeting/meeting.ts'
+import {projectAddress, projectSubject} from './oversight/oversight.ts'
 import {resolutionsWith} from './register/register.store.ts'
 import {resolutionAddress, resolutionSubject} from './resolution/resolution.ts'
 import {letterAddress} from './resolution/resolution-letter.ts'
@@ -65,4 +66,25 @@ const letters = indexed({
   show: (row) => ({href: `${letterAddress(row)}/print`, title: row.letter ?? '', under: row.addressee}),
 })
 
-export const sources = [meetings, resolutions, letters]
+const oversightLetters = indexed({
+  kind: 'letters',
+  part: 13,
+  table: 'oversightLetter',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('oversightLetter')
+      .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
+      .select(['oversightLetter.id', 'projectId', 'letter', 'answerLetter', 'sentOn', 'oversightProject.name']),
+  follows: {[projectSubject]: 'oversightLetter.projectId'},
+  texts: ({letter, answerLetter}) => [letter, answerLetter],
+  day: ({sentOn}) => sentOn,
+  may: (ability) => canSome(ability, 'read', projectSubject),
+  readable: (ability) => visible(ability, 'read', projectSubject, 'oversightProject'),
+  show: ({id, projectId, letter, name}) => ({
+    href: `${projectAddress(projectId)}#letter-${id}`,
+    title: letter,
+    under: name,
+  }),
+})
+
+export const sources = [meetings, resolutions, letters, oversightLetters]

@@ -17,7 +17,7 @@ const mostSuggested = 8
 /** Every kind gets its first hit before any gets a second. */
 export function suggestions({groups}: Found, typed: Typed, t: Translate) {
   const all = groups.flatMap(({kind, hits}) =>
-    hits.map(({href, title, under}, rank) => ({href, title, under, rank, kind: t(`search.kind.${kind}`)})),
+    hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),
   )
   const best = new Set(all.toSorted((a, b) => a.rank - b.rank).slice(0, mostSuggested))
   return {items: all.filter((item) => best.has(item)), all: addressOf(typed)}

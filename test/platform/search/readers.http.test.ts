@@ -20,7 +20,7 @@ async function recordsIn(db: Reader): Promise<Known[]> {
       .selectFrom(table as 'unit')
       .selectAll()
       .execute() as unknown as Promise<Record<string, string>[]>
-  const byId = async (table: 'unit' | 'committee' | 'agendaItem' | 'register') =>
+  const byId = async (table: 'unit' | 'committee' | 'agendaItem' | 'register' | 'tortCase') =>
     new Map((await all(table)).map((row) => [row.id, row]))
   const [units, committees] = [await byId('unit'), await byId('committee')]
   const [items, registers] = [await byId('agendaItem'), await byId('register')]
@@ -69,6 +69,11 @@ async function recordsIn(db: Reader): Promise<Known[]> {
   for (const it of await all('resolutionLetter'))
     if (it.letter) add('letters', [`/resolutions/${it.resolutionId}/letters/${it.id}/print`], it.letter)
   for (const it of await all('link')) if (it.letter) add('letters', [linkAddress(it.id ?? '')], it.letter)
+  for (const it of await all('oversightLetter'))
+    add('letters', [`/oversight/${it.projectId}#letter-${it.id}`], it.letter, it.answerLetter)
+  const torts = await byId('tortCase')
+  for (const it of await all('tortStep'))
+    if (it.letter) add('letters', [`/audit/findings/${torts.get(it.caseId)?.findingId}/tort#steps`], it.letter)
   return known
 }
 
