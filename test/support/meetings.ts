@@ -32,8 +32,14 @@ export async function committeeOf(
 
 type Seat = {committeeId: string; name: string; capacity: string; unitId: string}
 
-async function seat(parts: Parts, client: Client, {committeeId, name, capacity, unitId}: Seat): Promise<Member> {
-  const {accountId, cookie} = await person(parts, {name})
+/** For somebody new, unless `who` has an account already. */
+export async function seat(
+  parts: Parts,
+  client: Client,
+  {committeeId, name, capacity, unitId}: Seat,
+  who?: {accountId: string; cookie: string},
+): Promise<Member> {
+  const {accountId, cookie} = who ?? (await person(parts, {name}))
   const grantId = newId()
   const now = parts.clock.now()
   await inWork(parts, await consoleCaller(parts), async (work) => {

@@ -27,6 +27,8 @@ const lineLetters = 40
 
 export const asText = (text: string): Message => ({key: 'monday.text', values: {text}})
 
+const total = (all: readonly {count: number}[]): number => all.reduce((sum, {count}) => sum + count, 0)
+
 /** A line for each agency with things that are late. */
 export const lateByAgency = (
   list: string,
@@ -34,7 +36,7 @@ export const lateByAgency = (
   agencies: readonly {agency: string; count: number; href: string}[],
 ): MondayNews => ({
   part: 'late',
-  count: agencies.reduce((sum, {count}) => sum + count, 0),
+  count: total(agencies),
   list,
   href,
   lines: agencies.map(({agency, count, href}) => ({
@@ -64,7 +66,7 @@ function clipped(text: string): string {
   return letters.join('')
 }
 
-/** The four parts, which take lines in turns until the sheet is full. Each keeps one for 'none' or 'and n more'. */
+/** The four parts, which take lines in turns until the sheet is full. Each keeps one for 'none' or 'and n more', until it is whole. */
 export function fitted(news: readonly MondayNews[], t: Translate) {
   const say = ({key, values}: Message) => t(key, values)
   const parts = mondayParts.map((part) => {
@@ -73,19 +75,21 @@ export function fitted(news: readonly MondayNews[], t: Translate) {
       const label = say(text)
       return {part, label, short: clipped(label), note: say(note), href, count}
     })
-    return {part, own, lines}
+    return {part, own, lines, count: total(own)}
   })
   let room = mostLines - parts.length
-  const shown = new Set(
-    inTurns(parts.map(({lines}) => lines)).filter(({short}) => {
-      room -= widthOf(short) > lineLetters ? 2 : 1
-      return room >= 0
-    }),
-  )
-  return parts.map(({part, own, lines}) => {
-    const count = own.reduce((sum, each) => sum + each.count, 0)
+  const shown = new Set<object>()
+  for (const {line, at, lines, count} of inTurns(
+    parts.map((part) => part.lines.map((line, at) => ({...part, line, at}))),
+  )) {
+    const needs = (widthOf(line.short) > lineLetters ? 2 : 1) - (total(lines.slice(0, at + 1)) === count ? 1 : 0)
+    if (needs > room || !lines.slice(0, at).every((earlier) => shown.has(earlier))) continue
+    room -= needs
+    shown.add(line)
+  }
+  return parts.map(({part, own, lines, count}) => {
     const items = lines.filter((line) => shown.has(line))
-    const more = count - items.reduce((sum, each) => sum + each.count, 0)
+    const more = count - total(items)
     return {
       part,
       count,

@@ -1,15 +1,18 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {disciplineMatter} from '../../../src/integrity/docket/docket.ts'
+import {orderMatter} from '../../../src/personnel/order/order.ts'
 import {planJob, runJobs} from '../../../src/platform/jobs/index.ts'
 import {translator} from '../../../src/platform/messages/index.ts'
 import {asText, fitted, type MondayNews, mondayParts} from '../../../src/platform/monday/monday.ts'
 import {serve, testParts} from '../../support/app.ts'
+import {committeeIn} from '../../support/committees.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {linkOffice} from '../../support/links.ts'
+import {committeeOf, seat, send} from '../../support/meetings.ts'
 import {person, signedIn} from '../../support/people.ts'
 import {giveAddress, withMail} from '../../support/smtp.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
 import {convertible, pagesOf} from '../../support/word.ts'
 
 const newsOf = (part: MondayNews['part'], texts: string[]): MondayNews => ({
@@ -38,6 +41,15 @@ onceOf(test)('each thing is shown or counted among the more, and no part is crow
   t.notThrows(() => fc.assert(property, {seed: 1, numRuns: 30}))
 })
 
+const full = mondayParts.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
+
+onceOf(test)('a part that is shown whole needs no line for the more', (t) => {
+  t.deepEqual(
+    fitted(full, translator('th')).map(({rest}) => rest),
+    [null, null, null, null],
+  )
+})
+
 if (convertible)
   onceOf(test)('the Word file is one page, however much there is', async (t) => {
     const parts = await testParts(t)
@@ -55,15 +67,17 @@ if (convertible)
       parts.slices = [...slices, {name: 'much', monday}]
       files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
     }
+    parts.slices = [...slices, {name: 'full', monday: async () => full}]
+    files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
     t.deepEqual(
       pagesOf(files).map(({length}) => length),
-      [1, 1, 1, 1],
+      [1, 1, 1, 1, 1],
     )
   })
 
 type Part = {count: number; items: {label: string; href: string}[]}
 
-test('the governor and his deputy each get what they may open, and no title of a secret paper', async (t) => {
+test('the governor and his deputy each get what they may open, and no title of a secret order', async (t) => {
   const parts = await seeded(t, exampleProvince)
   const nobody = await serve(t, parts)
   const counts: number[][] = []
@@ -77,14 +91,63 @@ test('the governor and his deputy each get what they may open, and no title of a
   t.true(counts[0]?.slice(0, 3).every((count) => count > 0))
   const governor = await signedIn(parts, nobody, 'governor')
   const [first] = (await governor.getJson('/decisions')).json().items
-  await parts.db
-    .updateTable('decision')
-    .set({matter: disciplineMatter, title: 'ไล่ออก'})
-    .where('id', '=', first.id)
-    .execute()
-  const {text} = await governor.get('/monday/print')
-  t.regex(text, /เรื่องลับ/)
-  t.notRegex(text, /ไล่ออก/)
+  const order = await parts.db.selectFrom('personnelOrder').select('id').executeTakeFirstOrThrow()
+  const paper = {matter: orderMatter, subjectId: order.id, title: 'ไล่ออก'}
+  await parts.db.updateTable('decision').set(paper).where('id', '=', first.id).execute()
+  for (const secret of [0, 1]) {
+    await parts.db.updateTable('personnelOrder').set({secret}).where('id', '=', order.id).execute()
+    t.is((await governor.get('/monday/print')).text.includes('ไล่ออก'), secret === 0)
+  }
+})
+
+test('the page has the meetings to which the governor is called this week, an inquiry without its name', async (t) => {
+  const {parts, secretary, nobody, unitId} = await committeeOf(t, {members: 0})
+  const {accountId, cookie} = await person(parts, {roles: ['governor'], unitId})
+  async function committee(kind: string, name: string, sits = true) {
+    const committeeId = await committeeIn(parts, unitId, {kind, name})
+    const chair = {committeeId, name: 'นายประธาน ที่ประชุม', capacity: 'chair', unitId}
+    await seat(parts, nobody, chair, sits ? {accountId, cookie} : undefined)
+    return async (day: number, startsAt: string, called = true) => {
+      const meeting = await send(t, secretary, '/meetings', {
+        committeeId,
+        heldOn: `${day}/1/2570`,
+        startsAt,
+        place: 'ห้อง',
+      })
+      if (called) await send(t, secretary, `${meeting}/notice`, {letter: 'ว 1', sentOn: '5/1/2570', version: '1'})
+      return meeting
+    }
+  }
+  const ethics = await committee('ethics', 'จริยธรรม & $t(monday.none) {{time}}')
+  await ethics(21, '13:30')
+  await ethics(22, '09:00')
+  await ethics(19, '09:00', false)
+  await send(t, secretary, `${await ethics(20, '09:00')}/cancellation`, {reason: 'ไม่มีเรื่อง', version: '2'})
+  await (await committee('fact-finding', 'สืบสวนนายจำเลย'))(15, '09:30')
+  await (await committee('audit', 'ของผู้อื่น', false))(18, '09:30')
+  const governor = nobody.as(cookie)
+  t.like((await governor.getJson('/monday')).json().parts[3], {
+    count: 2,
+    items: [
+      {label: '09.30 น. การประชุม', note: '15 ม.ค. 2570'},
+      {label: '13.30 น. ประชุม จริยธรรม & $t(monday.none) {{time}} ครั้งที่ 1/2570', note: '21 ม.ค. 2570'},
+    ],
+  })
+  t.notRegex((await governor.get('/monday/print')).text, /จำเลย/)
+})
+
+test('the paper of a docket stands on the page and in print without its title', async (t) => {
+  const {reported, chief, governor, parts} = await subcommitteeOffice(t)
+  const docket = await reported()
+  await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
+  const {id, version} =
+    (await parts.db.selectFrom('decision').selectAll().where('state', '=', 'open').execute())[0] ?? {}
+  await chief.postJson(`/decisions/${id}/signature`, {outcome: 'agree', version})
+  t.regex((await governor.get('/decisions')).text, new RegExp(docket.reference))
+  for (const page of ['/monday', '/monday/print']) {
+    const {text} = await governor.get(page)
+    t.deepEqual([text.includes('เรื่องลับ'), text.includes(docket.reference)], [true, false], page)
+  }
 })
 
 test('on Monday morning who asked for it gets the numbers and a link, once', async (t) => {
