@@ -1,6 +1,7 @@
 import {rmSync} from 'node:fs'
 import {join} from 'node:path'
 import {readConfig} from '../platform/config.ts'
+import {giveAddresses} from '../platform/mail/demo.ts'
 import {serve} from '../serve.ts'
 import {slices} from '../slices.ts'
 import {loadEnvironment, orExplain} from '../start.ts'
@@ -21,6 +22,7 @@ await orExplain(async () => {
     process.stdout.write('Mukda: preparing the example province ...\n')
     await seedProvince(parts)
     for (const slice of slices) await slice.demo?.(parts)
+    await giveAddresses(parts)
   })
   process.stdout.write(`\nOpen ${address} and choose who you are.\n`)
 })

@@ -22,7 +22,7 @@ export async function addressCard({db, keys, clock, config}: Parts, accountId: s
   return {
     address,
     wanted: wish?.address ?? null,
-    offered: isMailAddress(filed) && filed !== address ? filed : null,
+    offered: !address && isMailAddress(filed) ? filed : null,
     notices,
     inbox: config.demo ? '/account/mail/inbox' : null,
   }

@@ -50,7 +50,6 @@ export const mail: Slice = {
       ? [{view: 'mail/_card', model: await addressCard(parts, id, lang)}]
       : [],
   jobs: {'mail.forget': ({db, clock}) => forgetOldMail(db, clock.now())},
-  demo: later(async () => (await import('./demo.ts')).demo),
   async start(parts) {
     if (hasMail(parts)) stops.set(parts, keepSending(parts))
   },
