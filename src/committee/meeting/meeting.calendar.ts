@@ -5,7 +5,7 @@ import type {Reader} from '../../platform/db/database.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Caller} from '../../platform/work.ts'
 import {type MeetingRow, meetingById, meetingsBetween} from './meeting.store.ts'
-import {meetingAddress, meetingSubject} from './meeting.ts'
+import {isInquiry, meetingAddress, meetingSubject} from './meeting.ts'
 
 function entryOf(row: MeetingRow): CalendarEntry {
   const {id, committeeName: committee, number, year, heldOn: day, startsAt, state} = row
@@ -21,8 +21,7 @@ function entryOf(row: MeetingRow): CalendarEntry {
     ...(state === 'draft' && {status: 'tentative'}),
     ...(state === 'cancelled' && {status: 'cancelled'}),
   }
-  // such a committee is often named after the accused
-  if (row.committeeKind === 'fact-finding') return entry
+  if (isInquiry(row)) return entry
   entry.label = {key: 'calendar.meeting.label', values: {committee, number, year}}
   // the place of an electronic meeting may be the link and the code that let anybody in
   if (row.electronic === 1) entry.place = {key: 'calendar.meeting.electronic'}

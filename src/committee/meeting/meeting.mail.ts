@@ -16,14 +16,11 @@ import {keptMinutes} from '../minutes/minutes-document.ts'
 import {paperHead, secrecyMark} from './agenda.paper.ts'
 import {meetingEntry} from './meeting.calendar.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
-import {meetingAddress, meetingSubject} from './meeting.ts'
+import {isInquiry, meetingAddress, meetingSubject} from './meeting.ts'
 import {meetingName} from './meeting-reading.ts'
 import {seatsOn} from './seat.store.ts'
 
 const thai = translator('th')
-
-/** Such a committee is often named after the accused, so only the time of its meeting goes by mail. */
-export const isInquiry = ({committeeKind}: Pick<MeetingRow, 'committeeKind'>) => committeeKind === 'fact-finding'
 
 export const meetingMail: Dispatching = {
   async papers(parts, {ability}, id) {
@@ -66,6 +63,7 @@ async function invitationOf({db}: Parts, row: MeetingRow, sender: Ability): Prom
       text: [when, entry.place && thai(entry.place.key, entry.place.values)].filter(Boolean).join('\n'),
       enclosures: await Promise.all(letters.map((kind) => issuedEnclosure(db, kind, id, {may: (it) => open.has(it)}))),
       entry,
+      discreet: isInquiry(row),
       href: meetingAddress(id),
     }
   }

@@ -1,7 +1,7 @@
 import {canSome} from '../../platform/access/ability.ts'
 import type {Slice} from '../../platform/slice.ts'
 import {nextMeetings, repliesOf} from './meeting.store.ts'
-import {meetingAddress, meetingSubject, roomAddress} from './meeting.ts'
+import {isInquiry, meetingAddress, meetingSubject, roomAddress} from './meeting.ts'
 import {mayKeep} from './meeting-reading.ts'
 import {seatsOn} from './seat.store.ts'
 
@@ -22,23 +22,27 @@ export const meetingTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ab
   for (const [at, row] of rows.entries()) {
     const [seats = [], replies = []] = found[at] ?? []
     const values = {committee: row.committeeName, day: row.heldOn}
+    const unlisted = isInquiry(row)
     if (row.heldOn === today && mayKeep(row, {ability}))
       tiles.push({
         label: {key: 'meeting.tile.today', values},
         count: null,
         href: roomAddress(row.id),
         tone: 'due' as const,
+        unlisted,
       })
     const own = seats.find(({accountId}) => accountId === actor.accountId)
     if (!own?.counts) continue
     const answered = replies.some(({memberId}) => memberId === own.id)
     const asks = row.state === 'called' && !answered
+    // only a postponement changes a called meeting, if just by an hour
+    const latest = String(row.version).padStart(6, '0')
     tiles.push({
       label: {key: `meeting.tile.${asks ? 'answer' : 'next'}`, values},
       count: null,
       href: `${meetingAddress(row.id)}${asks ? '#reply' : ''}`,
       tone: asks ? ('due' as const) : ('neutral' as const),
-      ...(asks ? {notice: 'meeting' as const, dueOn: row.heldOn} : {icon: 'calendar'}),
+      ...(asks ? {notice: 'meeting' as const, dueOn: row.heldOn, latest, unlisted} : {icon: 'calendar'}),
     })
   }
   return tiles

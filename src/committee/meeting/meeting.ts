@@ -123,3 +123,6 @@ export const isRecalled = (
 
 export const isOver = ({state}: Pick<MeetingTable, 'state'>): boolean =>
   state === 'ended' || state === 'failed' || state === 'cancelled'
+
+/** Such a committee is often named after the accused, so only the time of its meeting leaves the program. */
+export const isInquiry = ({committeeKind}: {committeeKind: string}): boolean => committeeKind === 'fact-finding'

@@ -95,6 +95,9 @@ async function waitingPanel({db, clock}: Parts, caller: Caller, meetingId: strin
 }
 
 export const offerTiles: NonNullable<Slice['tiles']> = async ({db, clock}, caller) => {
-  const {length: count} = await offersFor({db, today: clock.today()}, caller)
-  return count === 0 ? [] : [{label: {key: 'offer.tile'}, count, href: offersAddress, tone: 'due'}]
+  const offers = await offersFor({db, today: clock.today()}, caller)
+  const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
+  if (!last) return []
+  const news = {latest: last.id, unlisted: last.secrecy !== 'open'}
+  return [{label: {key: 'offer.tile'}, count: offers.length, href: offersAddress, tone: 'due', ...news}]
 }

@@ -45,11 +45,15 @@ export const waiting = (db: Reader, ability: Ability, action: 'decide' | 'record
     .limit(sql.lit(perPage + 1))
     .execute()
 
-/** With the instant at which the latest came. */
-export const countWaiting = (db: Reader, ability: Ability, action: 'decide' | 'record') =>
+const latestOf = (matters: readonly string[], column: string) =>
+  sql<string | null>`max(case when matter in (${sql.join(['', ...matters])}) then ${sql.ref(column)} end)`
+
+/** With the instant at which the latest came, and the latest of these secret matters. */
+export const countWaiting = (db: Reader, ability: Ability, action: 'decide' | 'record', secrets: string[] = []) =>
   db
     .selectFrom('decisionStep as step')
     .select(({fn}) => [fn.countAll<number>().as('count'), fn.max('step.since').as('latest')])
+    .select(latestOf(secrets, 'step.since').as('latestSecret'))
     .where('step.state', '=', 'current')
     .where(visible(ability, action, 'DecisionStep', 'step'))
     .executeTakeFirstOrThrow()
@@ -109,10 +113,11 @@ export async function countOnTheirWay(db: Reader, {accountId, ability}: Asker): 
 }
 
 /** How many of the account's papers were returned and not proposed again. */
-export const countReturned = (db: Reader, {accountId, ability}: Asker) =>
+export const countReturned = (db: Reader, {accountId, ability}: Asker, secrets: string[]) =>
   db
     .selectFrom('decision')
     .select(({fn}) => [fn.countAll<number>().as('count'), fn.max('closedAt').as('latest')])
+    .select(latestOf(secrets, 'closedAt').as('latestSecret'))
     .where('proposedBy', '=', accountId)
     .where('state', '=', 'returned')
     .where(stillOpenTo(ability))

@@ -35,21 +35,23 @@ export {type SignedSide, signedSides} from './signed-sides.ts'
 export {type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 
-const tiles: NonNullable<Slice['tiles']> = async ({db}, {ability, actor}) => {
+const tiles: NonNullable<Slice['tiles']> = async ({db, slices}, {ability, actor}) => {
   const {accountId} = actor
-  const none = {count: 0, latest: null}
+  const none = {count: 0, latest: null, latestSecret: null}
+  const secrets = slices.flatMap(({discreet, papers = {}}) => (discreet ? Object.keys(papers) : []))
   const [waiting, paper, returned, open] = await Promise.all([
-    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide') : none,
-    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record') : none,
-    accountId === null ? none : countReturned(db, {accountId, ability}),
+    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : none,
+    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : none,
+    accountId === null ? none : countReturned(db, {accountId, ability}, secrets),
     accountId === null ? 0 : countOnTheirWay(db, {accountId, ability}),
   ])
   const tile = (name: string, count: number, href: string, more: Partial<Tile>): Tile[] =>
     count > 0 ? [{label: {key: `decision.tile.${name}`}, count: Number(count), href, tone: 'due', ...more}] : []
+  const news = ({latest, latestSecret}: typeof waiting) => ({latest, unlisted: latest === latestSecret})
   return [
-    ...tile('waiting', waiting.count, decisionsAddress, {notice: 'decide', latest: waiting.latest}),
-    ...tile('paper', paper.count, listAddress('paper'), {notice: 'decide', latest: paper.latest}),
-    ...tile('returned', returned.count, listAddress('proposed'), {notice: 'returned', latest: returned.latest}),
+    ...tile('waiting', waiting.count, decisionsAddress, {notice: 'decide', ...news(waiting)}),
+    ...tile('paper', paper.count, listAddress('paper'), {notice: 'decide', ...news(paper)}),
+    ...tile('returned', returned.count, listAddress('proposed'), {notice: 'returned', ...news(returned)}),
     ...tile('open', open, listAddress('proposed'), {tone: 'info'}),
   ]
 }

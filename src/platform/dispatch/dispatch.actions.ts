@@ -65,6 +65,7 @@ export async function sendByMail(work: Work, all: Parts, of: Of, name: string, g
       ...(entry && {calendar: {method: entry.method, text: entry.content}}),
       once: `dispatch ${of.id} ${name} ${stand}`,
       about: of,
+      secret: content.discreet ?? false,
     })
     if (id === null) throw conflict('dispatch.problem.meanwhile')
     const by = {senderId: work.actor.accountId ?? '', recordedAt: work.now, recordedByName: work.actor.name}

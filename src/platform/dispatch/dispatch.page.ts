@@ -37,6 +37,7 @@ export const dispatchPanels: PanelsFor = async (parts, caller, of, lang) => {
   const lines = papers.map((paper) => {
     const last = lastWays(ways, paper)
     const behind = last.filter((way) => stateOf(way) !== 'failed' && !isOfEdition(way, paper)).length
+    const sent = last.filter((way) => stateOf(way) === 'sent' && isOfEdition(way, paper)).length
     return {
       label: paper.label,
       secret: paper.secret ?? false,
@@ -46,7 +47,7 @@ export const dispatchPanels: PanelsFor = async (parts, caller, of, lang) => {
           ? {tone: 'attention', title: null, text: t('dispatch.behind', {behind}), items: []}
           : null,
       ways: last.map((way) => wayLine(way, t)),
-      summary: t('dispatch.summary', {count: last.length, sent: last.filter((way) => stateOf(way) === 'sent').length}),
+      summary: t('dispatch.summary', {count: last.length, sent}),
       open: last.length <= 3 || last.some((way) => stateOf(way) === 'failed'),
     }
   })

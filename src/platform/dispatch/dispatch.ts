@@ -38,7 +38,15 @@ export type Of = {subject: string; id: string}
 export type Recipient = {name: string; accountId: string | null}
 
 /** What one recipient gets. `subject` and `text` are read by every server on the way. */
-export type Content = {subject: string; text?: string; enclosures: Enclosure[]; entry?: CalendarEntry; href?: string}
+export type Content = {
+  subject: string
+  text?: string
+  enclosures: Enclosure[]
+  entry?: CalendarEntry
+  href?: string
+  /** The administrator must not learn who gets it. */
+  discreet?: boolean
+}
 
 /** A paper of a record that has gone out. `name` stands in its address; `label` is in Thai, as the paper is. */
 export type Outgoing = {

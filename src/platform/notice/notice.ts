@@ -24,6 +24,8 @@ export type Noticed = {
   notice?: Exclude<Kind, 'deadline' | 'other'> | 'none'
   /** Neither its label nor its address leaves the program. */
   secret?: boolean
+  /** It is told like its kind, but the administrator must not learn that it came. Of a count: its latest. */
+  unlisted?: boolean
   /** When the latest of what a tile counts came, so that one gone and one come is news too. */
   latest?: string | null
   dueOn?: Day | null
@@ -33,7 +35,7 @@ export type Noticed = {
 export type Line = {label: string | null; day: Day | null; href: string; when: 'near' | 'late' | null}
 
 /** `key` tells it from the reader's other things, and says nothing else. */
-export type Waiting = Line & {key: string; kind: Kind; count: number; latest: string}
+export type Waiting = Line & {key: string; kind: Kind; count: number; latest: string; unlisted: boolean}
 
 /** By key: how many there were, and when the latest came. */
 export type Known = Record<string, [count: number, latest: string]>
@@ -54,7 +56,9 @@ export function toTell(all: readonly Waiting[], before: Known | null, choices: C
   const wanted = all.filter((it) => paceOf(it) !== 'never')
   const fresh = wanted.filter((it) => isNews(it, known))
   const dueNews = fresh.filter((it) => due.includes(paceOf(it)))
-  if (before === null && dueNews.length === 0) return {news: [], still: [], known: null}
+  // a mail that would not go but for a secret is itself one
+  const secret = dueNews.every(({unlisted}) => unlisted)
+  if (before === null && dueNews.length === 0) return {news: [], still: [], known: null, secret}
   const news = before === null ? fresh : dueNews
   const isDigest = news.some((it) => paceOf(it) !== 'now')
   const untold = new Set(fresh).difference(new Set(news))
@@ -63,7 +67,8 @@ export function toTell(all: readonly Waiting[], before: Known | null, choices: C
     if (!untold.has(it)) return [[it.key, [it.count, it.latest]]]
     return was ? [[it.key, was]] : []
   })
-  return {news, still: isDigest ? wanted.filter((it) => !isNews(it, known)) : [], known: Object.fromEntries(after)}
+  const still = isDigest ? wanted.filter((it) => !isNews(it, known)) : []
+  return {news, still, known: Object.fromEntries(after), secret}
 }
 
 export const noticesAddress = '/account/notices'

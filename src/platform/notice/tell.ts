@@ -72,7 +72,7 @@ async function tell(parts: Parts, {caller}: JobRun, people: readonly Addressee[]
         await keepTold(work.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
       if (!told || told.news.length === 0) continue
       const letter = letterOf(told, lang, (path) => mailLink(parts, path))
-      await queueMail(work, parts, {to: {accountId: id}, ...letter, secret: told.news.every(({label}) => !label)})
+      await queueMail(work, parts, {to: {accountId: id}, ...letter, secret: told.secret})
     }
   })
 }

@@ -1,7 +1,10 @@
 // What waits for somebody, asked of the slices as 'my work' asks them, and stripped of all that is personal.
 import {blindIndex} from '../encryption.ts'
+import {once} from '../once.ts'
+import {holidayCalendar} from '../settings/index.ts'
 import type {Parts, Slice, Task, Tile} from '../slice.ts'
-import {addDays, type Day, weekdayOf} from '../thai/day.ts'
+import type {Day} from '../thai/day.ts'
+import {addWorkingDays} from '../thai/deadline.ts'
 import {waits} from '../tiles.ts'
 import type {Caller} from '../work.ts'
 import type {Waiting} from './notice.ts'
@@ -12,20 +15,25 @@ import type {Waiting} from './notice.ts'
  */
 export async function waitingFor(parts: Parts, caller: Caller, between?: () => Promise<void>): Promise<Waiting[]> {
   const found = new Map<string, Waiting>()
+  const today = parts.clock.today()
+  const next = once(() => nextWorkingDay(parts, today))
   for (const slice of parts.slices.filter(({tiles, tasks}) => tiles || tasks)) {
     await between?.()
     const [tiles = [], tasks = []] = await Promise.all([slice.tiles?.(parts, caller), slice.tasks?.(parts, caller)])
-    for (const it of [...tiles.filter(waits), ...tasks].flatMap((it) => stripped(parts, slice, it)))
+    const all = [...tiles.filter(waits), ...tasks]
+    const near = all.some(({dueOn}) => dueOn && dueOn > today) ? await next() : today
+    for (const it of all.flatMap((it) => stripped(parts, slice, it, near)))
       found.set(it.key, {...it, count: it.count + (found.get(it.key)?.count ?? 0)})
   }
   return [...found.values()]
 }
 
-/** Monday's deadlines are told on Friday. */
-const nextWeekday = (today: Day): Day => addDays(today, {5: 3, 6: 2}[weekdayOf(today)] ?? 1)
+/** A deadline is told on the last working day before it. A year without a table of holidays has only weekends. */
+const nextWorkingDay = async ({db}: Parts, today: Day): Promise<Day> =>
+  addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
 
 /** A day that is near, and again one that has passed, is something to tell by itself. */
-function stripped({keys, clock}: Parts, slice: Slice, it: Task | Tile): Waiting[] {
+function stripped({keys, clock}: Parts, slice: Slice, it: Task | Tile, near: Day): Waiting[] {
   if (it.notice === 'none') return []
   const [day, today] = [it.dueOn ?? null, clock.today()]
   const count = 'count' in it ? it.count : null
@@ -33,11 +41,12 @@ function stripped({keys, clock}: Parts, slice: Slice, it: Task | Tile): Waiting[
   const which = count === null ? [it.href, day] : it.label.values
   const keyOf = (...more: unknown[]) =>
     blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)
-  const when = day === null || day > nextWeekday(today) ? null : day < today ? ('late' as const) : ('near' as const)
+  const when = day === null || day > near ? null : day < today ? ('late' as const) : ('near' as const)
   // without a session `/health` answers monitoring programs, and does not ask to sign in
   const href = it.href.startsWith('/health') ? '/' : it.href
   const said = slice.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
-  const one = {...said, day, when, key: keyOf(), count: count ?? 1, latest: it.latest ?? ''}
+  const unlisted = said.label === null || it.unlisted === true
+  const one = {...said, unlisted, day, when, key: keyOf(), count: count ?? 1, latest: it.latest ?? ''}
   return [
     {...one, kind: it.notice ?? 'other'},
     ...(when ? [{...one, kind: 'deadline' as const, key: keyOf(day, when)}] : []),

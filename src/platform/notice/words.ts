@@ -11,9 +11,9 @@ const areas = {th: once(() => readAreas('th')), en: once(() => readAreas('en'))}
 const messageAt = (key: string, lang: Lang): unknown =>
   key.split('.').reduce<unknown>((tree, name) => (tree as Tree)?.[name], areas[lang]())
 
-/** A label up to its first value. */
+/** A label up to its first value, unless `notice.bare` has better words for it. */
 function bare(key: string, lang: Lang): string {
-  const message = messageAt(key, lang) ?? messageAt(`${key}_other`, lang)
+  const message = messageAt(`notice.bare.${key}`, lang) ?? messageAt(key, lang) ?? messageAt(`${key}_other`, lang)
   if (typeof message !== 'string') return ''
   return message.replace(/\s*(\$t\(|\{\{).*/s, ' …').replace(/(^|[:·]) …$/, '')
 }
@@ -24,10 +24,11 @@ export function wordsOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): str
   return day === null ? what : t(`notice.day.${when ?? 'plain'}`, {what, day})
 }
 
-/** The earliest day first. Things that read alike are one line, which leads to 'my work'. */
+/** The earliest day first. Things that read alike are one line, which leads to 'my work'; so are all secrets. */
 export function linesOf(all: readonly Line[], lang: Lang): {words: string; href: string}[] {
   const sorted = all.toSorted((one, other) => (one.day ?? endOfTime).localeCompare(other.day ?? endOfTime))
-  return [...Map.groupBy(sorted, (it) => wordsOf(it, lang))].map(([words, alike]) => {
+  const secret = sorted.find(({label}) => label === null)
+  return [...Map.groupBy(sorted, (it) => wordsOf((it.label === null && secret) || it, lang))].map(([words, alike]) => {
     const [href = '/', other] = new Set(alike.map((it) => it.href))
     return {words, href: other ? '/' : href}
   })

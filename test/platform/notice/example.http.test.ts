@@ -51,6 +51,6 @@ onceOf(test)('each notice of the example leads only to what its reader may read,
       [],
       accountName,
     )
-    t.notRegex(all, /\{\{|\$t\(|undefined/)
+    t.notRegex(all, /\{\{|\$t\(|undefined|…/)
   }
 })

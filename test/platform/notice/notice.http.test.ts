@@ -38,7 +38,9 @@ async function desk(t: ExecutionContext) {
       return actor.accountId === me.accountId ? work.tasks : []
     },
   }
-  const parts = await testParts(t, {slices: [...slices.filter((it) => !it.tiles || it.name === 'notice'), slice]})
+  const parts = await testParts(t, {
+    slices: [...slices.filter((it) => !it.tiles || ['notice', 'settings'].includes(it.name)), slice],
+  })
   const me = await person(parts, {roles: ['auditor', 'hr-officer', 'front-office']})
   const bystander = await person(parts)
   const notices = await withNotices(t, parts)
@@ -89,6 +91,15 @@ test('a deadline is told the weekday before, and once more when it has passed', 
   for (const day of [20, 21, 22, 23, 25, 26, 27]) said.push((await morning(`2027-01-${day}`))[0]?.subject)
   const [plain, near, late] = ['วันที่', 'ใกล้ถึงกำหนด', 'เกินกำหนด'].map((it) => `มุกดา: ตอบหนังสือ · ${it} 25 ม.ค. 2570`)
   t.deepEqual(said, [plain, undefined, near, undefined, undefined, late, undefined])
+})
+
+test('a deadline after a holiday of the office is told on the last working day', async (t) => {
+  const {parts, work, client, morning} = await desk(t)
+  const head = client.as((await person(parts, {roles: ['hr-head']})).cookie)
+  await head.post('/settings/holidays', {day: '22/1/2570', name: 'งานมุกดาหาร', reason: 'ประกาศจังหวัด'})
+  work.tasks = [task('/t', {dueOn: '2027-01-25'})]
+  await morning('2027-01-20')
+  t.regex((await morning('2027-01-21'))[0]?.subject ?? '', /ใกล้ถึงกำหนด 25 ม.ค./)
 })
 
 test('a count is news when it grows or one came as another went, and not when it falls', async (t) => {
@@ -185,6 +196,9 @@ test('members are told of a meeting when it is called, and again when it is post
   t.deepEqual(await told(), Array(3).fill('28 ม.ค. 2570'))
   await post(t, secretary, `${meeting}/postponement`, {...when, heldOn: '29/1/2570', reason: 'ติดราชการ', version: '2'})
   t.deepEqual(await told(), Array(3).fill('29 ม.ค. 2570'))
+  const later = {heldOn: '29/1/2570', startsAt: '13:30', reason: 'ห้องไม่ว่าง', version: '3'}
+  await post(t, secretary, `${meeting}/postponement`, {...when, ...later})
+  t.deepEqual(await told(), Array(3).fill('29 ม.ค. 2570'), 'to another hour')
   const {href} = (await secretary.getJson(meeting)).json().menu.find(({label}: {label: string}) => /LINE/.test(label))
   t.is(
     (await secretary.getJson(href)).json().lines[0].text,
@@ -210,10 +224,11 @@ test('lines for LINE need no mail, and lead only to this program', async (t) => 
   const {parts, work, client} = await desk(t)
   parts.config.mail = null
   work.tasks = [task('/t/1', {dueOn: '2027-02-01'}), task('/t/2', {secret: true})]
+  work.tasks.push(...['2027-03-02', '2027-03-01'].map((dueOn) => task('/t/3', {secret: true, dueOn})))
   const {lines} = (await client.getJson('/line')).json()
   t.deepEqual(
     lines.map(({text}: {text: string}) => text),
-    [`ตอบหนังสือ · วันที่ 1 ก.พ. 2570\n${client.url}/t/1`, `มีเรื่องรอท่านดำเนินการ\n${client.url}/`],
+    [`ตอบหนังสือ · วันที่ 1 ก.พ. 2570\n${client.url}/t/1`, `มีเรื่องรอท่านดำเนินการ · วันที่ 1 มี.ค. 2570\n${client.url}/`],
   )
   t.is((await client.get('/line')).text.match(/<img src="data:image\/gif/g)?.length, 2)
   for (const query of [
