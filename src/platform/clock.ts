@@ -1,7 +1,10 @@
 // The only source of time: the current instant, and the legal day in Bangkok.
 
-/** `now()` is an ISO instant in UTC; `today()` the calendar day in Bangkok, `YYYY-MM-DD`. */
-export type Clock = {now(): string; today(): string}
+/**
+ * `now()` is an ISO instant in UTC; `today()` the calendar day in Bangkok, `YYYY-MM-DD`. `inTrail()`: the instant of
+ * events, where that is not `now()`.
+ */
+export type Clock = {now(): string; today(): string; inTrail?(): string}
 
 /** Bangkok is seven hours ahead the whole year. */
 const bangkokAhead = 7 * 3_600_000
@@ -45,3 +48,13 @@ export function systemClock(): Clock {
 
 /** A clock whose legal day stands still (the demo, `--as-of`), while instants stay real. */
 export const clockOn = (day: string): Clock => ({now, today: () => day})
+
+/**
+ * A clock that stands still at an instant, for the past of the example province. Its past may lie after the real day,
+ * and no event may be dated later than it was written.
+ */
+export const clockAt = (day: string, instant: string): Clock => ({
+  now: () => instant,
+  today: () => day,
+  inTrail: () => (instant < now() ? instant : now()),
+})

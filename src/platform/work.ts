@@ -85,7 +85,7 @@ async function attemptWork<T>(
   const origin = {
     accountId: actor.accountId,
     actor: nameInTrail(actor),
-    at: now,
+    at: parts.clock.inTrail?.() ?? now,
     address: caller.address,
     requestId: caller.requestId,
   }

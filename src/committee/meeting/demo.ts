@@ -1,4 +1,5 @@
 // Meetings of the example province: some held, with a recusal, a tie and a dissent, one called and one in preparation.
+import {clockAt} from '../../platform/clock.ts'
 import {actorNamed} from '../../platform/identity/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
@@ -44,8 +45,7 @@ const item = ({part, kind, title, background, proposal, secrecy, parties}: Matte
 
 /** Acts as if on another day, so that past meetings are written by the same actions as today's. */
 async function onDay<T>({parts, caller}: House, day: Day, hour: string, act: (work: Work) => Promise<T>): Promise<T> {
-  const clock = {...parts.clock, today: () => day, now: () => `${day}T${hour}:00.000Z`}
-  return inWork({...parts, clock}, caller, act)
+  return inWork({...parts, clock: clockAt(day, `${day}T${hour}:00.000Z`)}, caller, act)
 }
 
 export async function meetingsDemo(parts: Parts): Promise<void> {

@@ -1,4 +1,5 @@
 // Minutes of the example's meetings. Each was confirmed at the next meeting; the latest are with the members.
+import {clockAt} from '../../platform/clock.ts'
 import {actorNamed} from '../../platform/identity/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
@@ -19,7 +20,7 @@ export async function minutesDemo(parts: Parts): Promise<void> {
 
 export async function minuted(parts: Parts, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
   const on = <T>(day: Day, act: (work: Work) => Promise<T>) =>
-    inWork({...parts, clock: {...parts.clock, today: () => day, now: () => `${day}T04:30:00.000Z`}}, caller, act)
+    inWork({...parts, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
   await on(addDays(heldOn, 4), async (work) => {
     await beginMinutes(work, id)
     const takenBy = caller.actor.name

@@ -1,4 +1,5 @@
 // Projects watched by the example's committee of good governance: one visited and answered for, one just chosen.
+import {clockAt} from '../../platform/clock.ts'
 import {actorNamed} from '../../platform/identity/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
@@ -20,7 +21,7 @@ export async function oversightDemo(parts: Parts): Promise<void> {
     .executeTakeFirstOrThrow()
   const today = parts.clock.today()
   const on = <T>(day: Day, act: (work: Work) => Promise<T>) =>
-    inWork({...parts, clock: {...parts.clock, today: () => day, now: () => `${day}T04:30:00.000Z`}}, caller, act)
+    inWork({...parts, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
   const choose = (day: Day, given: Omit<ProjectInput, 'fiscalYear' | 'version'>) =>
     on(day, (work) => chooseProject(work, committee.id, {...given, fiscalYear: fiscalYearOf(today), version: 0}))
   const road = await choose(addDays(today, -60), {

@@ -1,6 +1,8 @@
 // The twelve dockets of the example province, written day by day.
+
 import {checkSecrets} from '../../compliance/index.ts'
 import {console as consoleActor} from '../../platform/access/actor.ts'
+import {clockAt} from '../../platform/clock.ts'
 import {holidayCalendar} from '../../platform/settings/index.ts'
 import {changeSetting} from '../../platform/settings/setting.actions.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -14,7 +16,7 @@ import {seriousCases} from './serious-cases.ts'
 
 const onDay = (parts: Parts, day: Day, minutes = 0): Parts => ({
   ...parts,
-  clock: {today: () => day, now: () => new Date(Date.parse(`${day}T02:00Z`) + minutes * 60_000).toISOString()},
+  clock: clockAt(day, new Date(Date.parse(`${day}T02:00Z`) + minutes * 60_000).toISOString()),
 })
 
 export async function demo(parts: Parts): Promise<void> {

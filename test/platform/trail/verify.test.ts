@@ -1,4 +1,5 @@
 import test from 'ava'
+import {clockAt} from '../../../src/platform/clock.ts'
 import {newId} from '../../../src/platform/ids.ts'
 import type {Parts} from '../../../src/platform/slice.ts'
 import {verifyTrail} from '../../../src/platform/trail/index.ts'
@@ -73,6 +74,18 @@ test('an event that claims an instant after it was written is reported', async (
     {event: late.id, problem: 'time'},
     {event: unreadable.id, problem: 'time'},
   ])
+})
+
+test('work on a day of the example that is still to come is dated when it is written, and earlier work on its day', async (t) => {
+  const parts = await testParts(t, {slices: []})
+  const {caller} = await person(parts)
+  for (const day of ['2020-01-15', '2999-01-15'])
+    await inWork({...parts, clock: clockAt(day, `${day}T03:00:00.000Z`)}, caller, async (work) =>
+      work.record({type: 'test.mark.made', subject: 'Mark', subjectId: day}),
+    )
+  t.deepEqual((await verifyTrail(parts.db)).problems, [])
+  const first = parts.db.selectFrom('event').select('at').where('subjectId', '=', '2020-01-15')
+  t.deepEqual(await first.execute(), [{at: '2020-01-15T03:00:00.000Z'}])
 })
 
 test('a record that no event tells of is reported', async (t) => {

@@ -1,4 +1,5 @@
 // Acts as somebody of the example province, on a day in the past.
+import {clockAt} from '../../../platform/clock.ts'
 import {actorNamed} from '../../../platform/identity/index.ts'
 import type {Parts} from '../../../platform/slice.ts'
 import type {Day} from '../../../platform/thai/day.ts'
@@ -7,7 +8,7 @@ import {inWork, type Work} from '../../../platform/work.ts'
 /** Pretends it is another day, so that the demo can write the past through the same actions as the present. */
 export const onDay = (parts: Parts, day: Day): Parts => ({
   ...parts,
-  clock: {...parts.clock, today: () => day, now: () => `${day}T03:00:00.000Z`},
+  clock: clockAt(day, `${day}T03:00:00.000Z`),
 })
 
 export async function as<T>(parts: Parts, account: string, act: (work: Work) => Promise<T>): Promise<T> {
