@@ -68,6 +68,8 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
   await one.put(closed)
   const paper = await link.paper()
   t.true((await tablesWith(parts, word)).includes('issued_paper'))
+  const entries = parts.db.selectFrom('searchEntry').select('id').where('id', 'in', [one.id, link.id])
+  t.is((await entries.execute()).length, 2)
   await t.throwsAsync(parts.db.deleteFrom('issuedPaper').execute(), {message: /append-only/})
 
   on('2037-01-15')
@@ -75,11 +77,11 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
   on(runOut)
   const list = await listed(head)
   t.deepEqual(await offered(head), [])
-  t.is(await list.order(), 409)
+  t.deepEqual([await list.order(), (await head.get(`${list.address}/destroy`)).status], [409, 409])
   await list.approve()
   t.deepEqual(await list.destroy(), ['destroyed'])
 
-  t.deepEqual(await tablesWith(parts, word), [])
+  t.deepEqual([await tablesWith(parts, word), await entries.execute()], [[], []])
   for (const table of ['file', 'fileChunk', 'issuedPaper', 'link'] as const)
     t.deepEqual(await parts.db.selectFrom(table).selectAll().execute(), [], table)
   const named = await parts.db
@@ -115,6 +117,7 @@ test('what is held is not listed; a hold or a reopening after the approval keeps
   t.deepEqual(await offered(head), [])
   t.is((await head.post(`${at}/retention/matter/list`, {records: ids})).status, 422)
   t.deepEqual([await kind.release(head), await kind.release(), await kind.release()], [403, 200, 409])
+  t.is((await dpo.get(`${kind.address}/release`)).status, 409)
   const list = await listed(head)
   await list.approve()
 
@@ -179,6 +182,12 @@ test('a period is no shorter than the law asks, and a longer one holds for an ap
     [422, 404, 404, 200, 409],
   )
   t.deepEqual(await list.destroy(), ['changed'])
+  for (const [who, page] of [
+    [head, list.address],
+    [head, `${at}/retention`],
+    [dpo, `${at}/retention/matter`],
+  ] as const)
+    t.regex((await who.get(page)).text, /งานสารบรรณ.{0,40}ยังไม่ได้ตรวจสอบกับตัวบท/, page)
   const {kinds} = (await head.getJson(`${at}/retention`)).json()
   const of = Object.fromEntries(kinds.map((row: Record<string, string>) => [row.kind, [row.period, row.way]]))
   t.like(of, {matter: ['15 ปี', 'list'], docket: ['10 ปี', 'cannot'], order: ['ตลอดไป', 'never']})
@@ -241,7 +250,7 @@ test('uploaded tables outlast their days while their kind is held', async (t) =>
 })
 
 onceOf(test)(
-  'with all that has ended in the example destroyed, its pages open and its figures are the same',
+  'with all that has ended in the example destroyed, its pages open, its figures are the same and its trail verifies',
   async (t) => {
     t.timeout(120_000)
     const parts = await seeded(t, exampleProvince)
@@ -252,7 +261,7 @@ onceOf(test)(
     Object.assign(parts.clock, {today: () => runOut})
     const figures = async () =>
       countMatters(parts.db, await parts.abilityOf(system), periodOf({year: '2569'}, '2027-01-15'))
-    const [before, {problems}] = [await figures(), await verifyTrail(parts.db)]
+    const before = await figures()
     t.true(before.length > 5)
     for (const kind of ['matter', 'permission-request']) {
       const list = await listed(head, kind)
@@ -261,7 +270,7 @@ onceOf(test)(
       for (const {href} of (await list.page()).lines) t.is((await head.getJson(href)).json().destroyedOn, runOut)
     }
     t.deepEqual(await figures(), before)
-    t.deepEqual((await verifyTrail(parts.db)).problems, problems)
+    t.deepEqual((await verifyTrail(parts.db, parts.slices)).problems, [])
     const secretary = await as('secretary')
     const meetings = await parts.db.selectFrom('meeting').select('id').execute()
     for (const {id} of meetings) t.true((await secretary.get(`/meetings/${id}`)).status < 500)

@@ -8,12 +8,13 @@ import {listPage} from '../../platform/http/list-page.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {type Translate, translator} from '../../platform/messages/index.ts'
-import {forbidden, notFound} from '../../platform/refusal.ts'
+import {conflict} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {bangkokDay} from '../../platform/thai/day.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
+import {opening} from '../opening.ts'
 import * as act from './disposal.actions.ts'
 import {listTable, listTitle} from './disposal.paper.ts'
 import {mustKnow} from './period.routes.ts'
@@ -28,6 +29,7 @@ import {
   isLive,
   keptUntil,
   type LineTable,
+  leastInWords,
   listBadge,
   listNumber,
   placeOf,
@@ -36,12 +38,7 @@ import {
 
 const one = disposalAddress(':id')
 
-async function openList(ctx: Ctx, {db}: Parts, action = 'read'): Promise<DisposalTable> {
-  const list = await disposals.one(db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!list) throw notFound()
-  if (!can(ctx.state.caller.ability, action, disposalSubject, list)) throw forbidden()
-  return list
-}
+const openList = opening(disposals, disposalSubject)
 
 export function disposalRoutes(router: Routes, parts: Parts): void {
   router.get(disposalsAddress, (ctx) => showLists(ctx as Ctx, parts))
@@ -151,7 +148,7 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
       label: t(`disposal.field.${name}`),
       value,
       href: null,
-      note: null,
+      note: name === 'years' ? leastInWords(t) : null,
     })),
     lines: lines.map((line) => ({
       reference: line.reference,
@@ -170,6 +167,8 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
 
 async function showStep(ctx: Ctx, parts: Parts, given: Given, step: string, name: 'archives' | 'reason') {
   const [list, t] = [await openList(ctx, parts, 'keep'), wordsFor(ctx)]
+  if (given.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
+    throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
   const [{going, held}, back] = [await standing(parts, list, t), disposalAddress(list.id)]
   const place = {
     title: t(`disposal.${step}.title`),

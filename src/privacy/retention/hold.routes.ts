@@ -9,12 +9,13 @@ import {listPage} from '../../platform/http/list-page.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import type {Translate} from '../../platform/messages/index.ts'
-import {forbidden, notFound} from '../../platform/refusal.ts'
+import {conflict, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {bangkokDay} from '../../platform/thai/day.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
+import {opening} from '../opening.ts'
 import {kindsToHold, mayHoldPeople, placeHold, releaseHold, releaseInput, type Scope, scopes} from './hold.actions.ts'
 import {mustKnow} from './period.routes.ts'
 import {holds} from './retention.store.ts'
@@ -22,12 +23,7 @@ import {crumbsTo, holdAddress, holdName, holdSubject, holdsAddress, placeOf} fro
 
 const newAddress = (scope: Scope) => `${holdsAddress}/new/${scope}`
 
-async function openHold(ctx: Ctx, {db}: Parts, action = 'read'): Promise<HoldTable> {
-  const hold = await holds.one(db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!hold) throw notFound()
-  if (!can(ctx.state.caller.ability, action, holdSubject, hold)) throw forbidden()
-  return hold
-}
+const openHold = opening(holds, holdSubject)
 
 /** The kinds to choose from; null where the reader may place no such hold. */
 async function offeredTo({state: {caller}}: Ctx, parts: Parts, scope: Scope): Promise<string[] | null> {
@@ -146,6 +142,7 @@ async function showHold(ctx: Ctx, parts: Parts): Promise<void> {
 
 async function showRelease(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const [hold, t] = [await openHold(ctx, parts, 'release'), wordsFor(ctx)]
+  if (hold.releasedOn && given.values === null) throw conflict('hold.problem.released')
   const back = holdAddress(hold.id)
   const place = {
     title: t('hold.release.title'),

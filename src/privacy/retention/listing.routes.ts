@@ -17,6 +17,7 @@ import {
   crumbsTo,
   disposalAddress,
   disposalSubject,
+  leastInWords,
   mostLines,
   newDisposalAddress,
   retentionAddress,
@@ -71,7 +72,7 @@ async function showRunOut(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
       rows: 3,
     },
   ]
-  const lead = t('disposal.new.lead', {years, count: records.length, most: mostLines})
+  const lead = `${t('disposal.new.lead', {years, count: records.length, most: mostLines})} ${leastInWords(t)}`
   const place = {
     title,
     above,

@@ -19,6 +19,7 @@ import {
   disposalSubject,
   kinds,
   law,
+  leastInWords,
   mostYears,
   newDisposalAddress,
   offeredKinds,
@@ -107,11 +108,7 @@ async function showPeriods(ctx: Ctx, parts: Parts): Promise<void> {
   )
   show(ctx, parts, 'privacy/retention/periods', {
     ...placeOf('retention', t),
-    law: t('retention.law', {
-      years: law.leastYears,
-      instrument: law.instrument,
-      certainty: t(`rules.certainty.${law.certainty}`),
-    }),
+    law: leastInWords(t),
     kinds: [...papers, ...copies],
   })
 }
@@ -127,7 +124,7 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const place = {
     title: t('retention.title', {kind: t(`retention.kind.${kind}`)}),
     above: crumbsTo('retention', t),
-    lead: t('retention.changing'),
+    lead: `${t('retention.changing')} ${leastInWords(t)}`,
     verb: t('retention.verb'),
     action: periodAddress(kind),
     back: retentionAddress,

@@ -9,7 +9,7 @@ import type {Parts} from '../../platform/slice.ts'
 import {addDays, addYears, type Day} from '../../platform/thai/day.ts'
 import {bareName} from '../../platform/thai/same-name.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
-import {privacyAddress, privacyCrumb} from '../privacy.ts'
+import {privacyAddress, privacyCrumb, type Recorded} from '../privacy.ts'
 
 declare module '../../platform/db/database.ts' {
   interface Database {
@@ -18,8 +18,6 @@ declare module '../../platform/db/database.ts' {
     disposalLine: LineTable
   }
 }
-
-type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
 export type DisposalTable = Recorded & {
   kind: string
@@ -67,6 +65,14 @@ export const mostYears = 100
 export const mostLines = 500
 
 export const law = shipped.papers
+
+/** The least period with its source, and how certain that is. Said wherever somebody relies on a period. */
+export const leastInWords = (t: Translate): string =>
+  t('retention.law', {
+    years: law.leastYears,
+    instrument: law.instrument,
+    certainty: t(`rules.certainty.${law.certainty}`),
+  })
 
 /** `years` null: for ever. `lister`: who makes its lists, where Mukda can destroy it. */
 export const kinds = shipped.kinds as {kind: string; years: number | null; lister?: Role}[]

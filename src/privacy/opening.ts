@@ -1,0 +1,18 @@
+import {type Ability, can} from '../platform/access/ability.ts'
+import type {Reader} from '../platform/db/database.ts'
+import type {Ctx} from '../platform/http/context.ts'
+import {forbidden, notFound} from '../platform/refusal.ts'
+import type {Parts} from '../platform/slice.ts'
+
+type Records<Row> = {one(db: Reader, ability: Ability, id: string): Promise<Row | undefined>}
+
+/** Gives the record of an address, for whoever sees it and may do `action` with it. @throws Refusal not-found, forbidden */
+export const opening =
+  <Row extends object>(records: Records<Row>, subject: string) =>
+  async (ctx: Ctx, {db}: Parts, action?: string): Promise<Row> => {
+    const {ability} = ctx.state.caller
+    const row = await records.one(db, ability, String(ctx.params.id))
+    if (!row) throw notFound()
+    if (action && !can(ability, action, subject, row)) throw forbidden()
+    return row
+  }
