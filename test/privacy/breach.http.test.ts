@@ -49,15 +49,20 @@ test('a breach is notified in time with what is known, supplemented, and told to
   t.is((await guardian.postJson(`${address}/notice`, {notifiedOn: '7/1/2570', notifiedTime: '14.30'})).status, 200)
   t.is((await guardian.postJson(`${address}/notice`, {notifiedOn: '5/1/2570', notifiedTime: '14.30'})).status, 409)
   t.is(await outcome(), 'breached')
+  const {ways} = (await guardian.getJson(address)).json()
+  t.deepEqual(
+    ways.flatMap(({next, href}: {next: boolean; href: string}) => (next ? href : [])),
+    [`${address}/telling`, `${address}/facts`],
+  )
   t.is((await guardian.postJson(`${address}/facts`, {...whole, version: 1})).status, 409)
   const changed = await guardian.postJson(`${address}/facts`, {...whole, risk: 'high', knownOn: '6/1/2570', version: 2})
   t.is(changed.json().cards[0].facts[0].value, '4 ม.ค. 2570 14:30 น.')
   const first = sheetOf(await guardian.get(`${address}/papers/notice`))
-  t.notRegex(first, /เรียกคืนแล้ว/)
+  t.notRegex(first, /เรียกคืนแล้ว|ตามที่จังหวัดได้แจ้ง/)
   await guardian.postJson(`${address}/supplement`, {lastSentOn: '9/1/2570'})
   t.regex(
     sheetOf(await guardian.get(`${address}/papers/notice`)),
-    /1\. .*18 คน.*2\. .*โทร 042.*3\. .*แอบอ้าง.*4\. .*เรียกคืนแล้ว/s,
+    /\(เพิ่มเติม\).*ตามที่จังหวัดได้แจ้ง.*7 ม\.ค\. 2570.*1\. .*18 คน.*2\. .*โทร 042.*3\. .*แอบอ้าง.*4\. .*เรียกคืนแล้ว/s,
   )
   t.is(sheetOf(await guardian.get(`${address}/papers/notice?edition=1`)), first)
   t.is(await outcome(), 'breached')
@@ -65,6 +70,12 @@ test('a breach is notified in time with what is known, supplemented, and told to
   t.regex(sheetOf(await guardian.get(`${address}/papers/telling`)), /เฝ้าระวังบัญชี/)
   t.is(await outcome(), 'met')
   t.notRegex((await guardian.get('/')).text, new RegExp(address))
+})
+
+test('where only the number of persons is unknown, the page asks for that', async (t) => {
+  const {guardian} = await privacyOffice(t)
+  const address = addressOf(await guardian.postJson(`${breachesAt}/new`, {...whole, persons: ''}))
+  t.regex((await guardian.get(address)).text, /ยังขาด: จำนวนเจ้าของข้อมูลโดยประมาณ</)
 })
 
 test('a notice one minute late needs its reasons, which stand in the paper', async (t) => {

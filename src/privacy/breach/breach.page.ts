@@ -2,12 +2,20 @@ import {type Ability, can, canSome} from '../../platform/access/ability.ts'
 import {type Lang, type Translate, translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay, formatInstant} from '../../platform/thai/buddhist-date.ts'
-import {addDays, bangkokDay} from '../../platform/thai/day.ts'
+import {addDays, bangkokDay, type Day} from '../../platform/thai/day.ts'
 import {lawOf} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {stepNames, steps} from './breach.steps.ts'
 import {breaches} from './breach.store.ts'
-import {type BreachTable, breachAddress, breachesAddress, breachSubject, owed, partsMissing} from './breach.ts'
+import {
+  type BreachTable,
+  breachAddress,
+  breachesAddress,
+  breachSubject,
+  owed,
+  partsMissing,
+  partsUnwritten,
+} from './breach.ts'
 
 const isLate = ({dueAt}: BreachTable, {clock}: Parts) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
 
@@ -45,7 +53,10 @@ async function calloutOf(row: BreachTable, parts: Parts, t: Translate) {
   if (open.length === 0) return null
   const late = open.includes('notice') && isLate(row, parts)
   const lastDay = addDays(knownOn, (await lawOf(parts, parts.db))('lateDays', knownOn))
-  const missing = partsMissing(row).map((part) => t(`dataBreach.field.${part}`))
+  const lacksOnlyNumber = row.nature !== null && row.persons === null
+  const missing = partsMissing(row).map((part) =>
+    t(`dataBreach.field.${part === 'nature' && lacksOnlyNumber ? 'persons' : part}`),
+  )
   const texts = [
     open.includes('notice') && t(late ? 'dataBreach.wasDue' : 'dataBreach.due', {at: row.dueAt, day: lastDay}),
     missing.length > 0 && t(row.notifiedAt ? 'dataBreach.lacked' : 'dataBreach.lacks', {parts: missing.join(', ')}),
@@ -62,6 +73,7 @@ async function calloutOf(row: BreachTable, parts: Parts, t: Translate) {
 export async function breachPage(parts: Parts, row: BreachTable, ability: Ability, lang: Lang) {
   const [t, address] = [translator(lang), breachAddress(row.id)]
   const at = (instant: string | null) => instant && formatInstant(instant, lang)
+  const day = (on: Day | null) => on && formatDay(on, lang, 'long')
   const card = (title: string, values: Record<string, string | null>) => ({
     title: t(`dataBreach.part.${title}`),
     facts: Object.entries(values)
@@ -70,6 +82,8 @@ export async function breachPage(parts: Parts, row: BreachTable, ability: Abilit
   })
   const {riskReason, nature, contact, effects, measures, letter, lateReason, toldHow, remedy} = row
   const kinds = (JSON.parse(row.kinds) as string[]).map((kind) => t(`dataBreach.kinds.${kind}`)).join(', ')
+  // a supplement says nothing new until what was lacking is written
+  const next: string[] = owed(row).map((it) => (it === 'supplement' && partsUnwritten(row).length > 0 ? 'facts' : it))
   const paper = (name: string, label: string) => ({
     label: t(`dataBreach.paper.${label}`),
     href: `${address}/papers/${name}`,
@@ -86,7 +100,7 @@ export async function breachPage(parts: Parts, row: BreachTable, ability: Abilit
         .map((name) => ({
           label: t(`dataBreach.step.${name}.title`),
           href: `${address}/${name}`,
-          next: (owed(row) as string[]).includes(name),
+          next: next.includes(name),
         })),
       ...(row.risk === 'none' ? [] : [paper('notice', row.notifiedAt ? 'notice' : 'draft')]),
       ...(row.toldOn ? [paper('telling', 'telling')] : []),
@@ -94,8 +108,8 @@ export async function breachPage(parts: Parts, row: BreachTable, ability: Abilit
     cards: [
       card('what', {knownAt: at(row.knownAt), kinds, risk: t(`dataBreach.risk.${row.risk}`), riskReason}),
       card('notice', {nature, persons: row.persons?.toLocaleString('en') ?? null, contact, effects, measures}),
-      card('sent', {notifiedAt: at(row.notifiedAt), letter, lateReason}),
-      card('told', {toldOn: row.toldOn && formatDay(row.toldOn, lang, 'long'), toldHow, remedy}),
+      card('sent', {notifiedAt: at(row.notifiedAt), lastSentOn: day(row.lastSentOn), letter, lateReason}),
+      card('told', {toldOn: day(row.toldOn), toldHow, remedy}),
     ].filter(({facts}) => facts.length > 0),
   }
 }

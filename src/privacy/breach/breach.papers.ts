@@ -1,3 +1,4 @@
+import {lastEdition} from '../../platform/documents/enclosure.ts'
 import type {PaperForm} from '../../platform/documents/index.ts'
 import type {Block} from '../../platform/live-page.ts'
 import {translator} from '../../platform/messages/index.ts'
@@ -10,6 +11,10 @@ const follows = 'อยู่ระหว่างตรวจสอบ แล�
 
 const opening = ({title, knownAt}: BreachTable): Block => ({
   text: `ด้วยจังหวัดได้ทราบเหตุการละเมิดข้อมูลส่วนบุคคล เรื่อง ${title} เมื่อวันที่ ${formatInstant(knownAt, 'th')} จึงขอแจ้งรายละเอียด ดังนี้`,
+})
+
+const supplementing = ({title}: BreachTable, notifiedAt: string): Block => ({
+  text: `ตามที่จังหวัดได้แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล เรื่อง ${title} เมื่อวันที่ ${formatInstant(notifiedAt, 'th')} นั้น บัดนี้ขอแจ้งข้อมูลเพิ่มเติม โดยมีรายละเอียดทั้งหมดดังนี้`,
 })
 
 const numbered = (parts: Record<string, string | null>): Block[] =>
@@ -31,14 +36,15 @@ export const noticePaper: PaperForm = {
     const row = await breachById(db, id)
     if (!row) return null
     const {contact, effects, measures, lateReason} = row
+    const sentBefore = (await lastEdition(db, noticePaper.name, id)) > 0 ? row.notifiedAt : null
     return paperOf(parts, db, row.unitId, {
-      title: 'แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล',
+      title: `แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล${sentBefore ? ' (เพิ่มเติม)' : ''}`,
       on: row.lastSentOn ?? parts.clock.today(),
       to: 'เลขาธิการคณะกรรมการคุ้มครองข้อมูลส่วนบุคคล',
       letter: row.letter,
       back: breachAddress(id),
       blocks: [
-        opening(row),
+        sentBefore ? supplementing(row, sentBefore) : opening(row),
         ...numbered({nature: natureOf(row), contact, effects, measures, ...(lateReason && {lateReason})}),
         {text: 'จึงเรียนมาเพื่อโปรดทราบ'},
       ],

@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {canSome} from '../../platform/access/ability.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import {filesFor, uploadsOf} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -13,6 +13,7 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay, formatInstant} from '../../platform/thai/buddhist-date.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork} from '../../platform/work.ts'
+import {opening} from '../opening.ts'
 import {privacyCrumb} from '../privacy.ts'
 import {recordBreach, takeStep} from './breach.actions.ts'
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
@@ -23,13 +24,7 @@ import {breachAddress, breachesAddress, breachSubject} from './breach.ts'
 
 const one = breachAddress(':id')
 
-async function opened(ctx: Ctx, {db}: Parts, action = 'know') {
-  const {ability} = ctx.state.caller
-  const row = await breaches.one(db, ability, String(ctx.params.id))
-  if (!row) throw notFound()
-  if (!can(ability, action, breachSubject, row)) throw forbidden()
-  return row
-}
+const opened = opening(breaches, breachSubject)
 
 function stepOf(ctx: Ctx): StepName {
   const name = stepNames.find((each) => each === ctx.params.step)
