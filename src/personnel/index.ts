@@ -70,6 +70,7 @@ export const appointmentSubject = judgedAppointment.subject
 
 export const exportOfficials = later(async () => (await import('./official/list/list.export.ts')).exportOfficials)
 export const entryInWords = later(async () => (await import('./entry/entry-said.ts')).entryInWords)
+export const differenceInWords = later(async () => (await import('./liaison/difference.page.ts')).differenceInWords)
 export const careersFor = later(async () => (await import('./entry/career.store.ts')).careersFor)
 export const recordDecorations = later(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
 export const adoptNewKeys = later(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)

@@ -5,7 +5,7 @@ import type {JudgedSubject} from '../platform/slice.ts'
 import {bangkokDay} from '../platform/thai/day.ts'
 import {anyTable, type RowOf} from '../platform/with-events.ts'
 import {breachAddress, breachSubject, hourMs, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
-import {requestAddress, requestSubject} from './request/request.ts'
+import {requestAddress, requestCode, requestSubject} from './request/request.ts'
 
 function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
   db: Reader,
@@ -40,7 +40,7 @@ export const judgedRequest: JudgedSubject = {
     (await rowsOf(db, 'dataRequest', which)).map(({id, unitId, receivedOn, answeredOn}) => ({
       id,
       unitId,
-      label: `คำขอของเจ้าของข้อมูล ${id.slice(-6)}`,
+      label: `คำขอของเจ้าของข้อมูล ${requestCode(id)}`,
       facts: {receivedOn, answeredOn},
     })),
   mend: requestAddress,

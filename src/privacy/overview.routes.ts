@@ -7,14 +7,7 @@ import {type CardFor, privacyAddress} from './privacy.ts'
 import {requestCard} from './request/request.page.ts'
 import {retentionCard} from './retention/card.ts'
 
-const cards: CardFor[] = [
-  breachCard,
-  requestCard,
-  activityCard,
-
-  // how long it is kept
-  retentionCard,
-]
+const cards: CardFor[] = [breachCard, requestCard, activityCard, retentionCard]
 
 export function overviewRoutes(router: Routes, parts: Parts): void {
   router.get(privacyAddress, async (asked) => {

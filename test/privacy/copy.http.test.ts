@@ -1,6 +1,9 @@
 import test from 'ava'
 import {actorNamed} from '../../src/platform/identity/index.ts'
+import {newId} from '../../src/platform/ids.ts'
+import {translator} from '../../src/platform/messages/index.ts'
 import {anyTable} from '../../src/platform/with-events.ts'
+import {leftOut} from '../../src/privacy/activity/activity.tables.ts'
 import {copiedTables} from '../../src/privacy/copy/copy.store.ts'
 import {copyOf} from '../../src/privacy/copy/copy.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
@@ -10,6 +13,24 @@ test('the copies of the example’s officials are in Thai words, and hold no app
   const {db} = parts
   const actor = await actorNamed(parts, 'official')
   const ability = await parts.abilityOf(actor)
+  const member = await db
+    .selectFrom('engagementMember')
+    .select(['engagementId', 'officialId'])
+    .executeTakeFirstOrThrow()
+  const declared = {kind: 'declared', what: 'เคยร่วมงานกับหัวหน้าหน่วยรับตรวจ', declaredOn: '2027-01-04'} as const
+  const disclosed = {disclosedOn: '2027-01-05', disclosureLetter: 'มห 1', safeguard: 'ให้ผู้อื่นสอบทาน'}
+  const ended = {endedOn: '2027-01-06', endReason: 'ย้ายแล้ว'}
+  const recorded = {id: newId(), recordedAt: parts.clock.now(), recordedByName: 'เขา', version: 1}
+  await db
+    .insertInto('impairment')
+    .values({...member, ...declared, ...disclosed, ...ended, ...recorded})
+    .execute()
+  const {agencyId} = await db.selectFrom('engagement').select('agencyId').executeTakeFirstOrThrow()
+  const kin = {officialId: member.officialId, relation: 'in-law', name: 'นายญาติ สนิท', agencyId, post: 'นักบัญชี'}
+  await db
+    .insertInto('auditorKin')
+    .values({...kin, ...recorded})
+    .execute()
   const ids = new Set<string>()
   for (const {table} of (await copiedTables(db)).filter(({columns}) => columns.includes('officialId'))) {
     const some = anyTable(db)
@@ -43,6 +64,11 @@ test('the copies of the example’s officials are in Thai words, and hold no app
     [],
     'an uploaded table may tell of anybody',
   )
+
+  for (const table of ['decorationProposal', 'difference', 'impairment', 'auditorKin'])
+    t.true(headings.has(translator('th')(`held.table.${table}`)), table)
+  const [last = ''] = ids
+  t.is((await rowsOf(last)).filter(({text}) => /^\(\d+\) [ก-๙]/.test(text ?? '')).length, leftOut.length)
 
   const [appraised, ordered] = ['ตัวชี้วัดและสมรรถนะที่ประเมิน', 'คำสั่งที่เกี่ยวกับตน']
   const has = async (heading: string) =>

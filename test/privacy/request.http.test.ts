@@ -1,6 +1,7 @@
 import test from 'ava'
 import {clockOn} from '../../src/platform/clock.ts'
 import {storeFile} from '../../src/platform/files/index.ts'
+import {newId} from '../../src/platform/ids.ts'
 import {translator} from '../../src/platform/messages/index.ts'
 import {privacyReport} from '../../src/privacy/live.store.ts'
 import {serve} from '../support/app.ts'
@@ -51,9 +52,16 @@ test('an official asks for his data and takes the copy, with his files; the offi
 
   t.regex((await he.get('/')).text, new RegExp(address))
   const copy = sheetOf(await he.get(`${address}/copy`))
-  for (const own of [/จำเลย/, /เลขประจำตัวประชาชน.{1,60}\d{13}/s, /สำนักงานคลังจังหวัดมุกดาหาร/, /บัญชีผู้ใช้/, /ปริญญา\.pdf/])
+  for (const own of [
+    /จำเลย/,
+    /เลขประจำตัวประชาชน.{1,60}\d{13}/s,
+    /สำนักงานคลังจังหวัดมุกดาหาร/,
+    /บัญชีผู้ใช้/,
+    /นางคู่ชีวิต/,
+    /ปริญญา\.pdf/,
+  ])
     t.regex(copy, own)
-  t.notRegex(copy, /คู่ชีวิต|ของคนอื่น|หาญ|พิทักษ์|[0-9a-f]{40}|[0-9A-Z]{26}/)
+  t.notRegex(copy, /ของคนอื่น|หาญ|พิทักษ์|[0-9a-f]{40}|[0-9A-Z]{26}/)
   t.notRegex((await he.get('/')).text, new RegExp(address))
   const zip = await (await fetch(`${he.url}${address}/copy/zip`, {headers: {cookie: he.cookie ?? ''}})).bytes()
   t.is(await partOf(zip, '1 ปริญญา.pdf'), samples.pdf.toString())
@@ -61,6 +69,36 @@ test('an official asks for his data and takes the copy, with his files; the offi
 
   const later = (await serve(t, {...parts, clock: clockOn('2027-02-15')})).as(he.cookie)
   t.is((await later.get(`${address}/copy`)).status, 409)
+})
+
+test('a proposal for a decoration stands in his copy and in that of its bearer, without HR’s reasons', async (t) => {
+  const {accused: he, guardian, head, grant, parts} = await privacyOffice(t)
+  const {unitId} = await parts.db
+    .selectFrom('official')
+    .select('unitId')
+    .where('id', '=', he.officialId)
+    .executeTakeFirstOrThrow()
+  const proposal = {
+    unitId,
+    officialId: he.officialId,
+    year: 2570,
+    family: 'order',
+    decoration: 'ตริตาภรณ์มงกุฎไทย',
+  } as const
+  const recorded = {id: newId(), recordedAt: parts.clock.now(), recordedByName: 'x', version: 1}
+  await parts.db
+    .insertInto('decorationProposal')
+    .values({...proposal, ...recorded, state: 'dropped', whyDropped: 'ถูกร้องเรียน'})
+    .execute()
+  const address = addressOf(
+    await guardian.postJson(`${requestsAt}/new`, {...letter, from: 'official', applicant: he.name}),
+  )
+  await grant(address)
+  for (const who of [he, head]) {
+    const copy = sheetOf(await who.get(`${address}/copy`))
+    t.regex(copy, /ตริตาภรณ์มงกุฎไทย.*ถอนหรือไม่ได้รับ|ถอนหรือไม่ได้รับ.*ตริตาภรณ์มงกุฎไทย/s)
+    t.notRegex(copy, /ถูกร้องเรียน/)
+  }
 })
 
 test('the copy is the same whether or not there is a docket about him', async (t) => {
@@ -78,7 +116,7 @@ test('the copy is the same whether or not there is a docket about him', async (t
 })
 
 test('for an official who wrote a letter the head of HR takes the copy, as far as she may read it', async (t) => {
-  const {accused: he, guardian, head, grant, colleague} = await privacyOffice(t)
+  const {accused: he, guardian, head, grant, colleague, parts} = await privacyOffice(t)
   const his = {...letter, from: 'official', applicant: he.name}
   t.deepEqual(
     refusedAt(
@@ -98,6 +136,8 @@ test('for an official who wrote a letter the head of HR takes the copy, as far a
   t.regex(handed, /ผู้อื่นจัดทำแทน.*วันเกิด/s)
   t.notRegex(handed, /ชื่อผู้ใช้|อุปกรณ์ที่เข้าสู่ระบบ/)
   t.regex(sheetOf(await he.get(`${address}/copy`)), /อุปกรณ์ที่เข้าสู่ระบบ/)
+  const looks = parts.db.selectFrom('event').select('subjectId').where('type', '=', 'personnel.official.viewed')
+  t.deepEqual(await looks.execute(), [{subjectId: he.officialId}])
   await colleague('จำเลย สมมุติ')
   t.deepEqual(refusedAt(await guardian.postJson(`${requestsAt}/new`, his)), ['postNumber'])
 })

@@ -1,12 +1,13 @@
 // A difference in words.
+import type {Reader} from '../../platform/db/database.ts'
 import type {TickRow} from '../../platform/http/tick-page.ts'
-import type {Lang, Translate} from '../../platform/messages/index.ts'
+import {type Lang, type Translate, translator} from '../../platform/messages/index.ts'
 import {type AtColumn, saidAt} from '../../platform/table/previewed.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {isDay} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import {levelName, officialAddress} from '../official/official.ts'
-import type {Directory} from '../unit/unit-directory.ts'
+import {type Directory, directoryOn} from '../unit/unit-directory.ts'
 import type {Difference} from './tables.ts'
 
 export type Words = {directory: Directory; lang: Lang; t: Translate}
@@ -40,4 +41,12 @@ export function differenceRow(row: Difference, words: Words): TickRow {
     ...who,
     cells: [t(`comparison.about.${about}`), valueWords(about, ours, words), valueWords(about, theirs, words)],
   }
+}
+
+/** As labels and values, in Thai. */
+export async function differenceInWords(db: Reader, row: Difference): Promise<string[][]> {
+  const t = translator('th')
+  const {cells} = differenceRow(row, {directory: await directoryOn(db), lang: 'th', t})
+  const names = row.about === 'unread' ? ['row', 'problem'] : ['about', 'ours', 'theirs']
+  return names.flatMap((name, at) => (cells[at] ? [[t(`comparison.field.${name}`), String(cells[at])]] : []))
 }

@@ -1,74 +1,93 @@
 // What Mukda itself keeps of people: its tables, by the beginning of their names, each in one activity.
 
+/** Why something stands in nobody's copy. Every copy names them all, in the words of `held.leftOut`. */
+export const leftOut = [
+  'others',
+  'credentials',
+  'audit',
+  'dockets',
+  'meetings',
+  'centre',
+  'untold',
+  'corrected',
+  'passing',
+  'work',
+  'logs',
+] as const
+
 /**
- * Whether a person's rows of a table stand in the copy of his data. `never`: they are his work for the office, are about
- * others too, or are secret. `himself`: in the copy that he takes himself. Else as far as he, and whoever takes the copy
- * for him, may read the record of this `subject` that the column `by` names, or the row itself where it has no such one.
+ * A row stands in the copy as far as he, and whoever takes the copy for him, may read the record of one of these
+ * `subjects` that the column `by` names, or the row itself where it has no such one. `isHis`: he himself gets it always.
  */
-export type Copied = 'never' | 'himself' | {subject: string; by: string}
+export type Gate = {subjects: string[]; by: string; isHis?: true}
 
-const [never, himself] = ['never', 'himself'] as const
-const inFile = {subject: 'OfficialDocument', by: 'officialId'}
+/** Whether a person's rows of a table stand in the copy of his data. `himself`: only in the copy that he takes himself. */
+export type Copied = (typeof leftOut)[number] | 'himself' | Gate
 
-/** The longest beginning that fits decides. Each activity has its words in `processing.own`. */
+const himself = 'himself'
+const inFile = {subjects: ['OfficialDocument'], by: 'officialId'}
+
+/** In the order of a copy. The longest beginning that fits decides. Each activity has its words in `processing.own`. */
 export const ownActivities = {
   personnel: {
     official: inFile,
-    official_entry: {subject: 'OfficialEntry', by: 'entryId'},
+    official_trigram: 'passing',
+    official_entry: {subjects: ['OfficialEntry', 'OfficialFamily'], by: 'entryId'},
     certificate: inFile,
     correction_request: inFile,
-    personnel_order_line: {subject: 'OrderLine', by: 'id'},
-    decoration: never,
-    difference: never,
-    keyed_line: never,
-    import: never,
-    position_import: never,
-    sent_table: never,
+    personnel_order_line: {subjects: ['OrderLine'], by: 'id'},
+    decoration: {subjects: ['DecorationProposal'], by: 'id', isHis: true},
+    difference: {subjects: ['Comparison'], by: 'comparisonId', isHis: true},
+    keyed_line: 'work',
+    import: 'passing',
+    position_import: 'passing',
+    sent_table: 'passing',
   },
   accounts: {
     account: himself,
-    account_link: never,
-    calendar_feed: never,
-    account_factor: never,
+    account_link: 'credentials',
+    calendar_feed: 'credentials',
+    account_factor: 'credentials',
     role_grant: himself,
     session: himself,
-    api_token: never,
-    sign_on_link: never,
+    api_token: 'credentials',
+    sign_on_link: 'credentials',
     mandate: himself,
     notice_choice: himself,
-    notice_told: never,
-    event: never,
-    traffic: never,
-    submission: never,
-    job: never,
-    mail: never,
+    notice_told: 'logs',
+    event: 'logs',
+    traffic: 'logs',
+    submission: 'logs',
+    job: 'logs',
+    mail: 'logs',
     mail_address: himself,
-    decision: never,
-    dispatch: never,
+    decision: 'work',
+    dispatch: 'logs',
     monday_wish: himself,
   },
   performance: {
-    appraisal: {subject: 'AppraisalResult', by: 'appraisalId'},
-    appraisal_opinion: never,
-    agreement: {subject: 'Agreement', by: 'agreementId'},
-    agreement_import: never,
-    indicator: never,
+    appraisal: {subjects: ['AppraisalResult'], by: 'appraisalId'},
+    appraisal_opinion: 'meetings',
+    agreement: {subjects: ['Agreement'], by: 'agreementId'},
+    agreement_import: 'passing',
+    indicator: 'work',
     unit_assessor: himself,
   },
   development: {course_participant: himself, individual_plan: himself, plan_activity: himself},
-  ethics: {ethics_breach: {subject: 'EthicsBreach', by: 'id'}, ethics_question: himself},
+  ethics: {ethics_breach: {subjects: ['EthicsBreach'], by: 'id'}, ethics_question: himself},
   auditors: {
     auditor: himself,
-    auditor_kin: never,
     work_hours: himself,
-    impairment: never,
-    assess: never,
+    impairment: himself,
+    assessor: himself,
+    assessor_note: 'audit',
+    assessment: 'audit',
   },
-  audit: {audit_: never, engagement: never, follow_up: never, risk_opinion: never, sign_off: never},
-  committees: {committee_member: himself, item_: never, keeper_recusal: never},
-  discipline: {accused: never, docket: never, custodian: never, unsealing: never},
-  centre: {link: never},
-  gifts: {gift: himself, interest: himself, post_change: {subject: 'PostChange', by: 'id'}},
+  audit: {audit_: 'audit', engagement: 'audit', follow_up: 'audit', risk_opinion: 'audit', sign_off: 'audit'},
+  committees: {committee_member: himself, item_: 'meetings', keeper_recusal: 'meetings'},
+  discipline: {accused: 'dockets', docket: 'dockets', custodian: 'dockets', unsealing: 'dockets'},
+  centre: {link: 'centre'},
+  gifts: {gift: himself, interest: himself, post_change: {subjects: ['PostChange'], by: 'id'}},
   privacy: {data_request: himself},
 } satisfies Record<string, Record<string, Copied>>
 
@@ -77,6 +96,7 @@ export const ownCodes = Object.keys(ownActivities) as OwnCode[]
 
 const beginnings = ownCodes
   .flatMap((code) => Object.entries<Copied>(ownActivities[code]).map(([prefix, copied]) => ({code, prefix, copied})))
+  .map((place, rank) => ({...place, rank}))
   .sort((one, other) => other.prefix.length - one.prefix.length)
 
 /** Undefined for a table that belongs to no activity. */

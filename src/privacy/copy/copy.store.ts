@@ -6,7 +6,7 @@ import {tablesOf} from '../../platform/db/dialect-tables.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {readableOf, recordKinds} from '../../platform/trail/reach.store.ts'
 import {anyTable} from '../../platform/with-events.ts'
-import {placeOfTable} from '../activity/activity.tables.ts'
+import {type Gate, placeOfTable} from '../activity/activity.tables.ts'
 
 export type Row = Record<string, unknown>
 
@@ -20,7 +20,8 @@ export async function copiedTables(db: Reader) {
   return (await tablesOf(db)).flatMap((line) => {
     const [name = '', ...columns] = line.split(' ')
     const place = placeOfTable(name)
-    return place && place.copied !== 'never' ? [{...place, table: camel(name), columns: columns.map(camel)}] : []
+    const isCopied = place?.copied === 'himself' || typeof place?.copied === 'object'
+    return place && isCopied ? [{...place, table: camel(name), columns: columns.map(camel)}] : []
   })
 }
 
@@ -39,12 +40,18 @@ const openLines = (db: Reader) =>
     .where('personnelOrder.issued', '=', 1)
     .where('personnelOrderLine.appliedAt', 'is not', null)
 
-/** The ids of a subject that he may read, and those that the bearer may. Null: one of them may read none. */
-function readableBy(parts: Parts, subject: string, {his, bearer}: Person): Expression<unknown>[] | null {
-  const kind = recordKinds(parts).get(subject)
-  const own = subject === 'OrderLine' ? openLines(parts.db) : readableOf(parts.db, his, kind)
-  const all = [own, ...(bearer ? [readableOf(parts.db, bearer, kind)] : [])]
-  return all.every((each) => each !== null) ? all : null
+/** That the column names a record which he may read, and the bearer too. */
+function passes(parts: Parts, column: string, {subjects, isHis}: Omit<Gate, 'by'>, {his, bearer}: Person) {
+  const all = subjects.map((subject) => {
+    const readable = (ability: Ability) => readableOf(parts.db, ability, recordKinds(parts).get(subject))
+    const own = isHis ? [] : [subject === 'OrderLine' ? openLines(parts.db) : readable(his)]
+    const among = [...own, ...(bearer ? [readable(bearer)] : [])]
+    return sql.join(
+      [sql`1 = 1`, ...among.map((ids) => (ids ? sql`${sql.ref(column)} in ${ids}` : sql`1 = 0`))],
+      sql` and `,
+    )
+  })
+  return sql<boolean>`(${sql.join(all, sql` or `)})`
 }
 
 /** The column that says whose a row is, with his values for it. */
@@ -54,15 +61,15 @@ function ownerOf({table, columns}: CopiedTable, {officialId, accountIds}: Person
   return columns.includes('accountId') ? ['accountId', accountIds] : null
 }
 
-async function rowsIn(parts: Parts, it: CopiedTable, among: [string, string[]][], gates: Expression<unknown>[]) {
+async function rowsIn(parts: Parts, it: CopiedTable, among: [string, string[]][], gate?: Expression<boolean>) {
   if (among.every(([, ids]) => ids.length === 0)) return []
-  const by = typeof it.copied === 'object' && it.columns.includes(it.copied.by) ? it.copied.by : 'id'
-  let query = anyTable(parts.db)
+  const rows: Row[] = await anyTable(parts.db)
     .selectFrom(it.table as 'any')
     .selectAll()
     .where((where) => where.or(among.map(([column, ids]) => where(column, 'in', ids))))
-  for (const gate of gates) query = query.where(sql<boolean>`${sql.ref(`${it.table}.${by}`)} in ${gate}`)
-  const rows: Row[] = await query.$if(it.columns.includes('id'), (all) => all.orderBy('id')).execute()
+    .where(gate ?? sql<boolean>`1 = 1`)
+    .$if(it.columns.includes('id'), (all) => all.orderBy('id'))
+    .execute()
   // what was put right may have been another's, and what is not in force yet he has not been told
   return rows.filter((row) => !row.supersededAt && !row.removed && !row.pending)
 }
@@ -77,17 +84,19 @@ export async function rowsAbout(parts: Parts, person: Person): Promise<(CopiedTa
   const tables = await copiedTables(parts.db)
   const found = new Map<CopiedTable, Row[]>()
   for (const it of tables) {
-    const owner = ownerOf(it, person)
-    const gates =
-      typeof it.copied === 'object' ? readableBy(parts, it.copied.subject, person) : person.bearer ? null : []
-    if (owner && gates) found.set(it, await rowsIn(parts, it, [owner], gates))
+    const [owner, {copied}] = [ownerOf(it, person), it]
+    if (!owner) continue
+    if (typeof copied === 'object') {
+      const column = `${it.table}.${it.columns.includes(copied.by) ? copied.by : 'id'}`
+      found.set(it, await rowsIn(parts, it, [owner], passes(parts, column, copied, person)))
+    } else if (!person.bearer) found.set(it, await rowsIn(parts, it, [owner]))
   }
   for (const it of tables.filter((each) => ownerOf(each, person) === null)) {
     const parents = new Map([...found].flatMap(([{code}, rows]) => (code === it.code ? rows : [])).map(byId))
     const links = it.columns.filter((column) => column.endsWith('Id'))
     const among = links.map((column): [string, string[]] => [column, [...parents.keys()]])
     const parentOf = (row: Row) => links.map((column) => parents.get(String(row[column]))).find(Boolean)
-    const rows = (await rowsIn(parts, it, among, [])).map((row) => ({...periodOf(parentOf(row)), ...row}))
+    const rows = (await rowsIn(parts, it, among)).map((row) => ({...periodOf(parentOf(row)), ...row}))
     found.set(it, rows)
   }
   return tables.flatMap((it) => (found.get(it)?.length ? [{...it, rows: found.get(it) ?? []}] : []))
@@ -99,11 +108,8 @@ export async function filesAbout(parts: Parts, person: Person, rows: readonly Ro
   const ofRows = parts.db.selectFrom('file').where('subjectId', 'in', ['', ...ids])
   const found = []
   for (const {subject} of await ofRows.select('subject').distinct().orderBy('subject').execute()) {
-    const gates = readableBy(parts, subject, person)
-    if (!gates) continue
-    let query = ofRows.selectAll().where('subject', '=', subject)
-    for (const gate of gates) query = query.where(sql<boolean>`file.subject_id in ${gate}`)
-    found.push(...(await query.orderBy('id').execute()))
+    const open = passes(parts, 'file.subjectId', {subjects: [subject]}, person)
+    found.push(...(await ofRows.selectAll().where('subject', '=', subject).where(open).orderBy('id').execute()))
   }
   return found
 }

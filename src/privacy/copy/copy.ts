@@ -9,7 +9,7 @@ import type {Block} from '../../platform/live-page.ts'
 import {translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Caller} from '../../platform/work.ts'
-import {ownCodes} from '../activity/activity.tables.ts'
+import {leftOut} from '../activity/activity.tables.ts'
 import {paperOf, paperView} from '../paper.ts'
 import {accountsOf, filesAbout, type Person, type Row, rowsAbout} from './copy.store.ts'
 import {namesFor, rowInWords, tableName} from './copy.words.ts'
@@ -32,10 +32,9 @@ export async function copyOf(parts: Parts, caller: Caller, {officialId, applican
   const all = tables.flatMap(({rows}) => rows)
   const [names, found] = [await namesFor(parts, all), await filesAbout(parts, person, all)]
   const files = found.map((file, at) => ({...file, name: `${at + 1} ${fileName(parts, file)}`}))
-  const blocks: Block[] = [{text: t('held.lead', {name: applicant})}, {text: t('held.never')}]
+  const blocks: Block[] = [{text: t('held.lead', {name: applicant})}]
   if (person.bearer) blocks.push({text: t('held.byBearer')})
-  const rank = ({code, table}: (typeof tables)[number]) => ownCodes.indexOf(code) - Number(table === 'official')
-  for (const it of tables.toSorted((one, other) => rank(one) - rank(other))) {
+  for (const it of tables.toSorted((one, other) => one.rank - other.rank)) {
     const rows = await Promise.all(it.rows.toSorted(byDay).map((row) => rowInWords(parts, it, row, names)))
     const inLines = rows.map((facts, at) => [String(at + 1), facts.map((fact) => fact.join(': ')).join(' · ')])
     const table =
@@ -46,6 +45,8 @@ export async function copyOf(parts: Parts, caller: Caller, {officialId, applican
   }
   const listed = {head: [t('held.file'), t('held.size')], rows: files.map(({name, size}) => [name, fileSize(size)])}
   blocks.push({heading: t('held.files'), ...(files.length > 0 ? {table: listed} : {text: t('file.none')})})
+  blocks.push({heading: t('held.without'), text: t('held.never')})
+  blocks.push(...leftOut.map((why, at) => ({text: `(${at + 1}) ${t(`held.leftOut.${why}`)}`})))
   const {model} = await paperOf(parts, parts.db, unitId, {
     title: t('held.title'),
     on: parts.clock.today(),

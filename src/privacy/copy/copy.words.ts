@@ -1,5 +1,5 @@
 // Puts a person's rows into words, without what only the program needs, what opens his account, and who else is named.
-import {entryInWords, readableNationalId} from '../../personnel/index.ts'
+import {differenceInWords, entryInWords, readableNationalId} from '../../personnel/index.ts'
 import {type Lang, readAreas, translator} from '../../platform/messages/index.ts'
 import {once} from '../../platform/once.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -16,19 +16,20 @@ const named: Record<string, string> = {
   courseId: 'Course',
   roundId: 'AppraisalRound',
   orderId: 'Order',
+  engagementId: 'Engagement',
 }
 
 const ofProgram =
-  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed)$/
+  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes)$/
 const keysAndOthers =
   /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party|superiorName)/
-/** The day of a case would tell of a docket. */
-const ofDockets = 'disciplinaryCaseOpenedOn'
+/** The day of a case would tell of a docket, and so might HR's reasons about a decoration. */
+const ofDockets = ['disciplinaryCaseOpenedOn', 'ground', 'whyDropped']
 
 const isTold = (column: string): boolean =>
   column in named ||
   column === 'nationalIdSealed' ||
-  !(ofProgram.test(column) || keysAndOthers.test(column) || column === ofDockets)
+  !(ofProgram.test(column) || keysAndOthers.test(column) || ofDockets.includes(column))
 
 const areas = once(() => readAreas('th'))
 const wordsAt = (key: string): unknown =>
@@ -39,10 +40,11 @@ const has = (group: string, name: string) => isMessage(`held.${group}.${name}`)
 const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + table.slice(1)
 
 /** The words that the pages of a table's records have, where it has such. */
-function kindOf(parts: Parts, it: CopiedTable) {
-  const subject = it.table === 'planActivity' ? 'IndividualPlan' : subjectOf(it)
-  return {words: recordKinds(parts).get(subject)?.words ?? it.table}
-}
+const kindOf = (parts: Parts, it: CopiedTable) => ({
+  words: recordKinds(parts).get(wordedAs[it.table] ?? subjectOf(it))?.words ?? it.table,
+})
+
+const wordedAs: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
 
 export function tableName(parts: Parts, it: CopiedTable, lang: Lang): string {
   const label = has('table', it.table) ? `held.table.${it.table}` : recordKinds(parts).get(subjectOf(it))?.label
@@ -89,6 +91,7 @@ const codes: Record<string, string> = {
   'correctionRequest.about': 'trail.value.requestAbout',
   'correctionRequest.state': 'entry.owner.state',
   'gift.state': 'held.state',
+  'impairment.kind': 'held.impairmentKind',
   'mandate.kind': 'trail.value.mandateKind',
   'personnelOrderLine.action': 'order.kind',
   'postChange.state': 'held.state',
@@ -127,17 +130,24 @@ function listIn(value: unknown): unknown {
   }
 }
 
+/** The columns that only their own slice can put into words, and those words. */
+async function saidBySlice({db}: Parts, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
+  if (table === 'officialEntry') return [['kind'], await entryInWords(String(row.kind), String(row.details))]
+  if (table !== 'difference') return [[], []]
+  return [['name', 'about', 'ours', 'theirs'], await differenceInWords(db, row as never)]
+}
+
 /** Labels and values of one row. */
 export async function rowInWords(parts: Parts, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
   const first = Object.keys(wordsAt('held.field') ?? {})
   const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
-  const isEntry = it.table === 'officialEntry'
-  const columns = Object.keys(row).filter((column) => isTold(column) && !(isEntry && column === 'kind'))
+  const [done, said] = await saidBySlice(parts, it, row)
+  const columns = Object.keys(row).filter((column) => isTold(column) && !done.includes(column))
   const facts = columns
     .sort((one, other) => place(one) - place(other))
     .flatMap((column) => {
       const value = saidOf(parts, it, row, column, names)
       return value === null ? [] : [[columnName(parts, it, column, 'th'), value]]
     })
-  return [...(isEntry ? await entryInWords(String(row.kind), String(row.details)) : []), ...facts]
+  return [...said, ...facts]
 }

@@ -100,11 +100,15 @@ export async function answerRequest(work: Work, parts: Parts, id: string, body: 
   await keepIssued(work, parts, answerPaper, id, {on: given.answeredOn})
 }
 
-/** The trail keeps each time that a copy is taken. @throws Refusal not-found, forbidden, conflict */
+/** The trail keeps each time that a copy is taken, and a bearer stands among those who read the file. @throws Refusal not-found, forbidden, conflict */
 export async function noteCopy(work: Work, id: string) {
   const row = await requests.held(work, id, 'copy', null)
   if (row.officialId === null || !hasCopy(row, work.today)) throw conflict('dataRequest.problem.noCopy')
   if (row.copiedOn) requests.tell(work, row, 'exported')
   else await requests.change(work, row, {copiedOn: work.today}, 'exported')
+  if (work.actor.officialId !== row.officialId) {
+    const {unitId} = await lockOfficial(work.db, row.officialId)
+    work.record({type: 'personnel.official.viewed', subject: 'OfficialFile', subjectId: row.officialId, unitId})
+  }
   return {...row, officialId: row.officialId}
 }

@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {canSome} from '../../platform/access/ability.ts'
 import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {showDocument, showIssued} from '../../platform/documents/index.ts'
 import {acceptedFiles, filesFor, uploadsOf} from '../../platform/files/index.ts'
@@ -16,6 +16,7 @@ import {readBefore} from '../../platform/trail/filter.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork, type Work} from '../../platform/work.ts'
 import {copyOf, zipOf} from '../copy/copy.ts'
+import {opening} from '../opening.ts'
 import {paperView} from '../paper.ts'
 import {fieldsIn, optionsOf, privacyCrumb} from '../privacy.ts'
 import {answerRequest, applicants, askToSee, noteCopy, outcomes, recordRequest} from './request.actions.ts'
@@ -28,13 +29,7 @@ const one = requestAddress(':id')
 const field = fieldsIn('dataRequest')
 const files = field('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()})
 
-async function opened(ctx: Ctx, {db}: Parts, action = 'know') {
-  const {ability} = ctx.state.caller
-  const row = await requests.one(db, ability, String(ctx.params.id))
-  if (!row) throw notFound()
-  if (!can(ability, action, requestSubject, row)) throw forbidden()
-  return row
-}
+const opened = opening(requests, requestSubject)
 
 export function requestRoutes(router: Routes, parts: Parts): void {
   const form = (ctx: Ctx, given: Given, name: string, fields: FieldDefinition[], back = requestsAddress, lead = '') => {
@@ -67,8 +62,7 @@ export function requestRoutes(router: Routes, parts: Parts): void {
     path: `${requestsAddress}/own`,
     async show(ctx, given) {
       if (!canSome(ctx.state.caller.ability, 'ask', requestSubject)) throw forbidden()
-      const lead = ['dataRequest.form.own.lead', 'held.never'].map((key) => wordsFor(ctx)(key)).join(' ')
-      form(ctx, given, 'own', [field('words', 'textarea', {max: 4000, optional: true})], requestsAddress, lead)
+      form(ctx, given, 'own', [field('words', 'textarea', {max: 4000, optional: true})])
     },
     submit: (ctx) => received(ctx, (work) => askToSee(work, parts, ctx.state.body)),
   })
