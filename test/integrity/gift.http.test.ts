@@ -64,6 +64,21 @@ test('a gift beyond custom is reported, ordered back, returned and closed', asyn
   t.is((await official.get(`${address}/print?as=word`)).headers.get('content-type'), wordType)
 })
 
+test('what is to be handed over is not closed as returned; what cannot be returned is handed over', async (t) => {
+  const {official, governor, report} = await giftOffice(t)
+  const done = {settledOn: '15/1/2570', settledWords: 'ผู้ให้ไม่รับคืน มอบให้ฝ่ายพัสดุ'}
+  for (const ruling of ['handed-over', 'returned']) {
+    const {address, page, send} = await report()
+    await send(governor, 'decision', {ruling})
+    if (ruling === 'handed-over') {
+      t.deepEqual(refusedAt(await send(official, 'settlement', {...done, outcome: 'returned'})), ['outcome'])
+      t.notRegex((await official.get(`${address}/settlement`)).text, /value="returned"/)
+    }
+    await send(official, 'settlement', {...done, outcome: 'handed-over'})
+    t.is((await page()).state, 'closed')
+  }
+})
+
 test('the printed report offers only the decisions that can be recorded', async (t) => {
   const {official, report} = await giftOffice(t)
   const offered = async (value1: string) =>

@@ -69,6 +69,10 @@ export const mayBeKept = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw
 export const rulingsOf = (gift: GiftTable, law: GiftLaw): GiftOutcome[] =>
   gift.outcome ? [gift.outcome] : outcomes.filter((each) => each !== 'kept' || mayBeKept(gift, law))
 
+/** What was ordered back and cannot be returned goes to the agency (GF-04); what was ordered to the agency goes nowhere else. */
+const settlementsOf = ({ruling}: GiftTable): GiftOutcome[] =>
+  ruling === 'handed-over' ? [ruling] : ['returned', 'handed-over']
+
 const ruled = {ruling: choice(outcomes), rulingWords: optionalText(2000)}
 
 function rulingProblems(gift: GiftTable, law: GiftLaw, ruling?: GiftOutcome): Problem[] {
@@ -158,10 +162,17 @@ const forms = {
     action: 'settle',
     isOpen: ({state, outcome}) => state !== 'withdrawn' && outcome === null,
     today: 'settledOn',
-    fields: (_, t) => [
-      field('outcome', 'radios', {options: optionsOf('gift.outcome', ['returned', 'handed-over'], t)}),
+    fields: (gift, t) => [
+      field('outcome', 'radios', {
+        options: optionsOf('gift.outcome', settlementsOf(gift), t),
+        ...(gift.ruling && {help: `gift.ordered.${gift.ruling}`}),
+      }),
       field('settledOn', 'date'),
-      field('settledWords', 'textarea', {optional: true, max: 2000, help: 'gift.help.settledWords'}),
+      field('settledWords', 'textarea', {
+        optional: gift.ruling !== 'handed-over',
+        max: 2000,
+        help: 'gift.help.settledWords',
+      }),
       filesField,
     ],
     async act(work, gift, sent) {
@@ -171,6 +182,9 @@ const forms = {
         settledWords: optionalText(2000),
       })
       const schema = alsoBetween(fields, ({outcome, settledOn, settledWords}) => [
+        ...(outcome && !settlementsOf(gift).includes(outcome)
+          ? [problemAt('outcome', 'gift.ordered.handed-over')]
+          : []),
         ...dayProblems('settledOn', settledOn, work.today, gift.receivedOn),
         ...(outcome === 'handed-over' && settledWords === null
           ? [problemAt('settledWords', 'gift.help.settledWords')]
