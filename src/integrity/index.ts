@@ -12,6 +12,7 @@ import {gifts} from './gift/gift.store.ts'
 import {giftTiles, policyMatter} from './gift/gift.ts'
 import {judgedGifts} from './gift/judged.ts'
 import {policies} from './gift/policy.store.ts'
+import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
 import {judgedPostChanges} from './interest/judged.ts'
 import {judgedDockets, judgedRecords} from './judged/judged.ts'
@@ -105,10 +106,12 @@ export const integrity: Slice = {
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyPaper,
   },
   tiedTo: later(async () => (await import('./interest/tied.ts')).tiedByGiftOrInterest),
-  panels: async (parts, caller, of, lang) =>
-    of.subject === 'AgendaItem'
+  async panels(parts, caller, of, lang) {
+    if (of.subject === 'Official') return interestsPanel(parts, caller, of, lang)
+    return of.subject === 'AgendaItem'
       ? (await import('./resolution/resolution.panel.ts')).itemPanels(parts, caller, of, lang)
-      : [],
+      : []
+  },
   demo: async (parts) => (await import('./demo/index.ts')).demo(parts),
   sends: async () => [
     (await import('./step/paper.ts')).stepPaper,

@@ -148,3 +148,23 @@ test('the chief auditor is warned of an auditor with a tie to the agency, and a 
   t.is(text.split(warning).length, 3)
   t.notRegex(text + (await chief.client.get(team)).text, /ผ้าไหม|ให้ของ/)
 })
+
+test('a post is said to be listed by the office’s own setting; one found not to be asks for nothing until that is taken back', async (t) => {
+  const {colleague, officer, order, listed} = await orderOffice(t)
+  const who = await colleague('ก้าว หน้าดี')
+  await order({kind: 'promote'}, lineOf(who.officialId, director))
+  const [{href}] = await listed()
+  t.regex((await who.get(href)).text, /ค่าที่สำนักงานตั้งเอง/)
+  await officer.postJson(`${href}/waiver`, {reason: 'ไม่อยู่ในประกาศ', version: 1})
+  t.notRegex((await who.getJson(href)).json().lead, /ต้องสละ/)
+  await officer.postJson(`${href}/revival`, {reason: 'อ่านประกาศผิด', version: 2})
+  t.regex((await who.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
+})
+
+test('HR comes to an official’s interests from his file', async (t) => {
+  const {colleague, officer} = await docketOffice(t)
+  const [{officialId}, clerk] = [await colleague('ก้าว หน้าดี'), await colleague('ธุร การดี', ['agency-hr-clerk'])]
+  const leads = async (who: Client) =>
+    (await who.get(`/personnel/officials/${officialId}`)).text.includes(`/integrity/interests/officials/${officialId}`)
+  t.deepEqual([await leads(officer), await leads(clerk)], [true, false])
+})

@@ -36,4 +36,5 @@ export const giftAddresses: Record<string, May> = {
   ...form('/integrity/post-changes/:id/declaration', withFile),
   ...form('/integrity/post-changes/:id/notice', [...hr]),
   ...form('/integrity/post-changes/:id/waiver', [...hr]),
+  ...form('/integrity/post-changes/:id/revival', [...hr]),
 }

@@ -10,7 +10,7 @@ import {notFound} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
 import {agencyOptions, filesField} from '../gift/report.ts'
-import {dayProblems, fieldsOf, type RecordForms, type Sent} from '../record-form.ts'
+import {dayProblems, fieldsOf, type RecordForm, type RecordForms, type Sent} from '../record-form.ts'
 import {interests, ownInterests, postChanges} from './interest.store.ts'
 import {
   awaitsDeclaration,
@@ -80,6 +80,19 @@ const attach = (work: Work, {id, unitId}: PostChangeTable, {uploads}: Sent) =>
 const partiesHeld = async (db: Reader, {officialId}: PostChangeTable): Promise<string[]> =>
   (await ownInterests(db, [officialId])).filter(({givenUpOn}) => givenUpOn === null).map(({party}) => party)
 
+/** HR finds that the post is not listed, or that it is after all. */
+const restating = (
+  from: PostChangeTable['state'],
+  state: PostChangeTable['state'],
+  verb: string,
+): RecordForm<PostChangeTable> => ({
+  action: 'waive',
+  isOpen: (change) => change.state === from && change.naccToldOn === null,
+  fields: () => [fieldsOf('gift')('reason', 'textarea', {max: 1000})],
+  act: (work, change, {body}) =>
+    postChanges.change(work, change, {state}, verb, readForm(z.object({reason: requiredText(1000)}), body)),
+})
+
 export const postChangeForms: RecordForms<PostChangeTable> = {
   subject: postChangeSubject,
   words: 'postChange',
@@ -127,18 +140,7 @@ export const postChangeForms: RecordForms<PostChangeTable> = {
         await attach(work, change, sent)
       },
     },
-    waiver: {
-      action: 'waive',
-      isOpen: ({state, naccToldOn}) => state === 'standing' && naccToldOn === null,
-      fields: () => [fieldsOf('gift')('reason', 'textarea', {max: 1000})],
-      act: (work, change, {body}) =>
-        postChanges.change(
-          work,
-          change,
-          {state: 'waived'},
-          'waived',
-          readForm(z.object({reason: requiredText(1000)}), body),
-        ),
-    },
+    waiver: restating('standing', 'waived', 'waived'),
+    revival: restating('waived', 'standing', 'revived'),
   },
 }

@@ -98,8 +98,11 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
   const {name, postTaken, postLeft, effectiveOn, naccLetter} = change
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
   const ways = waysOf(postChangeForms, change, ability, t)
-  const main = ways.find((way) => way.name !== 'waiver') ?? null
+  const main = ways.find(({name}) => name === 'declaration' || name === 'notice') ?? null
   const years = law('yearsAfterLeaving', effectiveOn)
+  const asked = postTaken
+    ? t('postChange.taken', {days: law('giveUpDays', effectiveOn)})
+    : t('postChange.left', {years, until: addDays(addMonths(effectiveOn, years * 12), -1)})
   return {
     title: name,
     crumbs: [
@@ -108,11 +111,11 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
     ],
     version: change.version,
     badge: badgeOf(change, interests, t),
-    lead: postTaken
-      ? t('postChange.taken', {days: law('giveUpDays', effectiveOn)})
-      : t('postChange.left', {years, until: addDays(addMonths(effectiveOn, years * 12), -1)}),
+    lead: change.state === 'standing' ? asked : t('postChange.asksNothing'),
     main,
-    menu: ways.filter((way) => way !== main).map((way) => ({...way, icon: way.name === 'waiver' ? 'close' : 'mail'})),
+    menu: ways
+      .filter((way) => way !== main)
+      .map((way) => ({...way, icon: {waiver: 'close', revival: 'check'}[way.name] ?? 'mail'})),
     facts: factsOf(
       'postChange',
       {

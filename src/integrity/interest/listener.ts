@@ -22,7 +22,7 @@ export async function followOrders(work: Work, events: readonly Recorded[]): Pro
     const found = order.state === 'applied' ? await changesBy(work, order) : []
     const known = await postChangesOfOrder(work.db, orderId)
     for (const row of known)
-      if (row.state === 'standing' && !found.some(({officialId}) => officialId === row.officialId))
+      if (row.state !== 'void' && !found.some(({officialId}) => officialId === row.officialId))
         await postChanges.change(work, row, {state: 'void'}, 'voided')
     for (const change of found) {
       const row = known.find(({officialId}) => officialId === change.officialId)
