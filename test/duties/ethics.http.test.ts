@@ -50,6 +50,11 @@ test('the yearly report counts what was recorded, names nobody, and stays as it 
   t.notRegex(await report(), /ลืมบันทึก/)
   await hr.postJson(`${at}/sending`, {sentOn: '5/11/2569', letter: 'มห 0017.5/2'})
   t.regex(await report(), /ลืมบันทึก/)
+  t.like((await hr.getJson(duty.address)).json().sections.main[0].model.year, {
+    sentOn: '2026-10-30',
+    letter: 'มห 0017.5/1',
+  })
+  t.regex((await hr.get(duty.address)).text, /มห 0017\.5\/2/)
   const [judged] = await yearFacts(parts, {ids: [duty.id]})
   t.like(judged?.facts, {ethicsReportSentOn: '2026-10-30', fiscalYearEndsOn: '2026-09-30', giftPolicyDeclaredOn: null})
 })
@@ -61,6 +66,7 @@ test('what has not happened yet is neither recorded nor told, and a year is not 
     Object.keys((await hr.postJson(path, body)).json().error?.fields ?? {})
   t.deepEqual(await wrongIn(`${now}/activity`, {...activity, heldOn: '30/9/2570'}), ['heldOn'])
   t.deepEqual(await wrongIn(`${at}/sending`, {sentOn: '31/8/2569', letter: '1'}), ['sentOn'])
+  t.deepEqual(await wrongIn(`${at}/sending`, {sentOn: '16/1/2570'}), ['sentOn', 'letter'])
   t.deepEqual(await wrongIn(`${at}/sending`, {sentOn: '1/9/2569', letter: '1'}), [])
   await hr.postJson(`${at}/activity`, activity)
   const told = async (day: string) =>

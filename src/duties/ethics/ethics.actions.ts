@@ -1,5 +1,5 @@
 import {keepIssued} from '../../platform/documents/index.ts'
-import {conflict, invalidField} from '../../platform/refusal.ts'
+import {conflict} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {assertUnchanged} from '../../platform/with-events.ts'
@@ -34,14 +34,13 @@ export async function changeActivity(work: Work, dutyId: string, id: string, ver
   await (given ? activities.change(work, row, given, 'corrected') : activities.remove(work, row, 'struck'))
 }
 
-/** Keeps the report as it is now. Sent again, it is a further edition, and the first day still counts. */
+/** Keeps the report as it is now. Sent again, it is a further edition, and the first letter and its day still count. */
 export async function sendReport(work: Work, parts: Parts, dutyId: string, given: {sentOn: Day; letter: string}) {
   await heldYear(work, dutyId)
   const year = await ethicsYearOf(work.db, dutyId)
   if (!year) throw conflict('ethics.nameFirst')
-  if (given.sentOn > work.today) throw invalidField('sentOn', 'ethics.dayAhead')
-  const sentOn = year.sentOn && year.sentOn < given.sentOn ? year.sentOn : given.sentOn
-  await ethicsYears.change(work, year, {...given, sentOn}, 'reported')
+  if (year.sentOn && year.sentOn < given.sentOn) ethicsYears.tell(work, year, 'reported', {after: given})
+  else await ethicsYears.change(work, year, given, 'reported')
   await keepIssued(work, parts, reportPaper, dutyId, {on: given.sentOn})
 }
 

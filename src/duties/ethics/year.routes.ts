@@ -139,7 +139,9 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
       values: {sentOn: formatDay(parts.clock.today(), 'th', 'numeric')},
     }),
     (work, {id, fiscalYear}, {state}) => {
-      const sentOn = thaiDate().refine((day) => day >= dueIn(fiscalYear, '09-01'), 'ethics.tooEarly')
+      const sentOn = thaiDate()
+        .refine((day) => day >= dueIn(fiscalYear, '09-01'), 'ethics.tooEarly')
+        .refine((day) => day <= work.today, 'ethics.dayAhead')
       return sendReport(work, parts, id, readForm(z.object({sentOn, letter: requiredText(120)}), state.body))
     },
   )
