@@ -1,6 +1,7 @@
 // What openness adds to the pages of a year and of an item.
 import {can} from '../../platform/access/ability.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {evidenceOf} from '../duty.store.ts'
 import {itemSubject} from '../duty.ts'
 import type {Reading, Way, WorkOfKind} from '../work-of-kind.ts'
@@ -57,7 +58,7 @@ export const opennessWork: WorkOfKind = {
         ...way(producible, 'all', publicationAddress(id), true),
         ...way(true, 'addresses', disclosuresAddress(id)),
         ...way(true, 'measures', measuresOfYear(year)),
-        ...way(may.keep, 'result', resultAddress(year)),
+        ...way(may.keep && year <= fiscalYearOf(today), 'result', resultAddress(year)),
       ],
     }
   },

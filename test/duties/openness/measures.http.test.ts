@@ -53,3 +53,10 @@ test("last year's ITA result stands before the measures that answer it", async (
   t.regex(String(await linesOf(office, 'integrity-measures', 2570)), /2569.*88\.10.*90\.43.*การใช้ทรัพย์สิน.*อบรม 80 คน/)
   t.regex(String(await linesOf(office, 'integrity-measures-report', 2570)), /อบรมแล้ว 84 คน/)
 })
+
+test('a year that has not begun has no ITA result', async (t) => {
+  const {hr, year} = await dutyOffice(t)
+  t.notRegex((await hr.get((await year('openness', 2571)).address)).text, /measures\/result/)
+  const result = {iit: '90', eit: '90', oit: '90', total: '90'}
+  t.is((await hr.post('/duties/measures/result?year=2571', result)).status, 404)
+})

@@ -48,7 +48,7 @@ export function measureRoutes(router: Routes, parts: Parts): void {
     path: `${measuresAddress}/result`,
     show: (ctx, given) => showResult(ctx, parts, given),
     async submit(ctx) {
-      const {unitId, year} = await askedIn(ctx, parts, 'keep')
+      const {unitId, year} = await askedIn(ctx, parts, 'keep', 0)
       const {version, ...given} = readForm(resultInput, ctx.state.body)
       await inWork(parts, callerOf(ctx), (work) => recordResult(work, {...given, unitId, fiscalYear: year}, version))
       return {location: measuresOfYear(year + 1), said: {key: 'measure.said.result'}}
@@ -96,10 +96,10 @@ export function measureRoutes(router: Routes, parts: Parts): void {
 const yearsKept = 20
 
 /** This year where none is named. @throws Refusal not-found */
-async function askedIn(ctx: Ctx, {db, clock}: Parts, action: string) {
+async function askedIn(ctx: Ctx, {db, clock}: Parts, action: string, yearsAhead = 1) {
   const [unitId, now] = [await provinceUnit(db), fiscalYearOf(clock.today())]
   const year = Number(queryOf(ctx).year ?? now)
-  const isYear = Number.isInteger(year) && year <= now + 1 && year > now - yearsKept
+  const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsKept
   if (!unitId || !isYear || !can(ctx.state.caller.ability, action, measureSubject, {unitId})) throw notFound()
   return {unitId, year}
 }
@@ -209,7 +209,7 @@ const score = requiredText(20)
 const resultInput = z.object({iit: score, eit: score, oit: score, total: score, analysis: optionalText(8000), version})
 
 async function showResult(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [{unitId, year}, t] = [await askedIn(ctx, parts, 'keep'), wordsFor(ctx)]
+  const [{unitId, year}, t] = [await askedIn(ctx, parts, 'keep', 0), wordsFor(ctx)]
   const row = await resultOf(parts.db, unitId, year)
   const fields = [
     ...resultParts.map((part) => field(part, 'number', {width: 'short'})),
