@@ -114,7 +114,10 @@ test('an item is done with all its demands and evidence, and open again when tha
   await hr.postJson(`${address}/link`, link)
   await answer(hr, 'ก')
   t.like(await duty.item('ก'), {state: 'done', doneOn: '2027-01-15', ownerId: hr.accountId})
-  await hr.postJson((await pageOf(hr, address)).evidence[0].withdraw, {reason: 'หน้าถูกลบ'})
+  const [{withdraw, title}] = (await pageOf(hr, address)).evidence
+  t.true((await pageOf(hr, withdraw)).form.fields.reason.help.includes(title))
+  t.is((await hr.get(`${address}/withdrawal/x`)).status, 404)
+  await hr.postJson(withdraw, {reason: 'หน้าถูกลบ'})
   const page = await pageOf(hr, address)
   t.deepEqual([page.state, page.evidence[0].reason], ['open', 'หน้าถูกลบ'])
 })

@@ -82,7 +82,11 @@ export function evidenceRoutes(router: Routes, parts: Parts): void {
     name: 'withdrawal',
     below: '/:evidence',
     by: 'answer',
-    form: async () => ({fields: [{...reasonField, help: 'dutyItem.withdrawalHelp'}]}),
+    async form({item}, {params}) {
+      const row = await evidenceById(parts.db, String(params.evidence))
+      if (row?.itemId !== item.id) throw notFound()
+      return {fields: [{...reasonField, help: 'dutyItem.withdrawalHelp', values: {title: row.title}}]}
+    },
     act(work, {item}, {state, params}) {
       const {reason} = readForm(z.object({reason: requiredText(2000)}), state.body)
       return withdrawEvidence(work, item.id, String(params.evidence), reason)

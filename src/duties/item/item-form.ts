@@ -9,6 +9,7 @@ import {show} from '../../platform/http/page.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {inWork, type Work} from '../../platform/work.ts'
 import {itemAddress} from '../duty.ts'
+import {doubted} from '../list/doubt.ts'
 import {works} from '../works.ts'
 import {openedItem} from '../year/opened.ts'
 
@@ -19,7 +20,7 @@ type ItemForm = {
   name: string
   below?: string
   by: 'answer' | 'keep'
-  form(opened: Opened): Promise<{fields: FieldDefinition[]; values?: FormValues}>
+  form(opened: Opened, ctx: Ctx): Promise<{fields: FieldDefinition[]; values?: FormValues}>
   act(work: Work, opened: Opened, ctx: Ctx): Promise<unknown>
 }
 
@@ -27,7 +28,7 @@ export const itemForm = (parts: Parts, {name, below = '', by, form, act}: ItemFo
   path: `${itemAddress(':id')}/${name}${below}`,
   async show(ctx, given) {
     const opened = await openedItem(ctx, parts, by)
-    const [{item, t, above}, {fields, values}] = [opened, await form(opened)]
+    const [{item, duty, t, above}, {fields, values}] = [opened, await form(opened, ctx)]
     const place = {
       title: t(`dutyItem.way.${name}`),
       above,
@@ -37,7 +38,8 @@ export const itemForm = (parts: Parts, {name, below = '', by, form, act}: ItemFo
       back: itemAddress(item.id),
       version: item.version,
     }
-    show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+    const page = formPage(place, fields, given, t, values)
+    show(ctx, parts, 'form', fields.some(({name}) => name === 'met') ? doubted(page, duty, t) : page, given.status)
   },
   async submit(ctx) {
     const opened = await openedItem(ctx, parts, by)
