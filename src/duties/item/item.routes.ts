@@ -7,6 +7,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {dutyName, evidenceOf} from '../duty.store.ts'
 import {type EvidenceTable, evidenceAddress, evidenceSubject, itemAddress, itemSubject} from '../duty.ts'
+import {doubtOf} from '../list/doubt.ts'
 import {works} from '../works.ts'
 import {openedItem, sectionsOf} from '../year/opened.ts'
 import {hasOwnAnswer} from './item-form.ts'
@@ -83,6 +84,7 @@ async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
     lead: dutyName(duty, t),
     badge: row?.badge ?? null,
     demands: (JSON.parse(item.demands) as string[]).map((text) => ({text, met: met.includes(text)})),
+    doubt: doubtOf(duty, t),
     evidence: await evidenceShown(opened, rows),
     ...sectionsOf(section, waysOf(opened, shown, await hasOwnAnswer(parts.db, opened))),
     facts: [

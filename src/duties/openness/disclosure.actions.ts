@@ -41,7 +41,7 @@ async function putOut(work: Work, item: ItemTable, {url, pages, content}: Editio
   const latest = await latestOf(work.db, item.id)
   if (latest?.state === 'standing') await disclosures.update(work, latest, {state: 'replaced'})
   const row = {itemId: item.id, dutyId: item.dutyId, edition: (latest?.edition ?? 0) + 1, publishedOn: work.today, url}
-  const kept = {pages: JSON.stringify(pages), content: JSON.stringify(content)}
+  const kept = {title: item.title, pages: JSON.stringify(pages), content: JSON.stringify(content)}
   await disclosures.add(work, {...row, ...kept, state: 'standing'}, 'published')
   const done = (JSON.parse(item.demands) as string[]).every((demand) => met.includes(demand))
   await answerItem(work, item.id, null, {answer: item.answer, met, done})

@@ -16,6 +16,7 @@ import {evidenceOf} from '../duty.store.ts'
 import {type ItemTable, itemAddress} from '../duty.ts'
 import {webAddress} from '../evidence/evidence.routes.ts'
 import {type Opened, reasonField} from '../item/item-form.ts'
+import {doubted, doubtOf} from '../list/doubt.ts'
 import {openedItem} from '../year/opened.ts'
 import {isPictured, produce, publishLink, publishPages, recordScore, withdrawEdition} from './disclosure.actions.ts'
 import {editionOf, scoresOf} from './disclosure.store.ts'
@@ -44,7 +45,7 @@ function route(router: Routes, parts: Parts, {name, below = '', form, act}: Form
     path: disclosureAddress(':id', name + below),
     async show(ctx, given) {
       const opened = await ownItem(ctx, parts, 'keep')
-      const {item, above, t} = opened
+      const {item, duty, above, t} = opened
       const {fields, values, version = item.version, preview} = await form(opened)
       const place = {
         title: t(`openness.way.${name}`),
@@ -55,8 +56,10 @@ function route(router: Routes, parts: Parts, {name, below = '', form, act}: Form
         back: itemAddress(item.id),
         version,
       }
-      const page = {...formPage(place, fields, given, t, values), ...preview}
-      show(ctx, parts, preview ? 'duties/openness/publish' : 'form', page, given.status)
+      const page = formPage(place, fields, given, t, values)
+      if (preview)
+        show(ctx, parts, 'duties/openness/publish', {...page, ...preview, doubt: doubtOf(duty, t)}, given.status)
+      else show(ctx, parts, 'form', name === 'link' ? doubted(page, duty, t) : page, given.status)
     },
     async submit(ctx) {
       const opened = await ownItem(ctx, parts, 'keep')
@@ -192,7 +195,7 @@ export function disclosureRoutes(router: Routes, parts: Parts): void {
     if (!row) throw notFound()
     const edition = t('openness.edition', {edition: row.edition, day: row.publishedOn})
     show(ctx, parts, 'duties/openness/edition', {
-      title: `${item.code} ${item.title}`,
+      title: `${item.code} ${row.title ?? item.title}`,
       crumbs: [...above, {label: edition, href: null}],
       lead: `${edition} · ${t(`openness.state.${row.state}`)}`,
       url: row.url,

@@ -8,7 +8,7 @@ const ofItem = {subject: itemSubject, of: 'itemId', event: 'duties.item'} as con
 export const disclosures = withEvents('disclosure', {
   ...ofItem,
   known: ['edition'],
-  untold: ['dutyId', 'state', 'pages', 'content'],
+  untold: ['dutyId', 'state', 'title', 'pages', 'content'],
 })
 
 export const scores = withEvents('disclosureScore', {...ofItem, untold: ['dutyId']})
@@ -67,6 +67,6 @@ export const publicItems = (db: Reader, provinceId: string, year: number) =>
   standing(db, provinceId)
     .where('duty.fiscalYear', '=', year)
     .select(['disclosure.id', 'disclosure.itemId', 'disclosure.edition', 'disclosure.publishedOn', 'disclosure.url'])
-    .select(['dutyItem.code', 'dutyItem.title'])
+    .select(({fn}) => ['dutyItem.code', fn.coalesce('disclosure.title', 'dutyItem.title').as('title')])
     .orderBy('dutyItem.position')
     .execute()

@@ -17,6 +17,8 @@ type OfItem = {id: string; itemId: string; dutyId: string; recordedAt: string; r
 /** One edition. An item has at most one that stands, and only that one is public. */
 export type DisclosureTable = OfItem & {
   edition: number
+  /** The item's on that day: a changed list may give its code to something else. */
+  title: string | null
   state: 'standing' | 'replaced' | 'withdrawn'
   publishedOn: Day
   url: string | null

@@ -14,6 +14,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {inWork} from '../../platform/work.ts'
 import {itemsOf} from '../duty.store.ts'
 import {dutyAddress, type ItemTable, itemAddress} from '../duty.ts'
+import {doubtOf} from '../list/doubt.ts'
 import {openedYear} from '../year/opened.ts'
 import {produce, publishAll} from './disclosure.actions.ts'
 import {standingOf} from './disclosure.store.ts'
@@ -81,6 +82,7 @@ async function showReady(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const items = empty.map(({item}) => ({text: nameOf(item), href: disclosureAddress(item.id, 'pages')}))
   const page = {
     ...formPage(place, fields, given, t, values),
+    doubt: doubtOf(duty, t),
     ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: partsModel(parts)})),
     lacks: items.length > 0 ? {tone: 'info', title: null, text: t('openness.notReady'), items} : null,
   }

@@ -13,6 +13,7 @@ import {cleanLines} from '../../platform/thai/clean-text.ts'
 import {itemAddress} from '../duty.ts'
 import {drawLive} from '../evidence/live.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
+import {doubted} from '../list/doubt.ts'
 import {openedItem} from '../year/opened.ts'
 import {askedIn, bare, pageChoice, planGap, textProblems, writeAnswer} from './answer.actions.ts'
 import {gapsOf} from './pmqa.page.ts'
@@ -148,7 +149,7 @@ async function showAnswer(ctx: Ctx, reading: Opened, given: Given): Promise<void
     done: item.state === 'done' ? 'yes' : '',
   }
   const place = {...placeOf(reading, 'answer'), version: asked.answer?.version ?? 0}
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, parts, 'form', doubted(formPage(place, fields, given, t, values), reading.duty, t), given.status)
 }
 
 async function showGap(ctx: Ctx, reading: Opened, given: Given): Promise<void> {
@@ -161,5 +162,11 @@ async function showGap(ctx: Ctx, reading: Opened, given: Given): Promise<void> {
     {name: 'dueOn', kind: 'date', label: 'dutyItem.field.dueOn', help: 'pmqa.help.dueOn'},
   ]
   const values = {opportunity: gapsOf(asked).join(' · '), ownerId: item.ownerId}
-  show(ctx, parts, 'form', formPage(placeOf(reading, 'gap'), fields, given, t, values), given.status)
+  show(
+    ctx,
+    parts,
+    'form',
+    doubted(formPage(placeOf(reading, 'gap'), fields, given, t, values), reading.duty, t),
+    given.status,
+  )
 }

@@ -147,3 +147,38 @@ test('more published items take no more queries', async (t) => {
   await publishReady(hr, open.address)
   t.is(await asked(), few)
 })
+
+test('an edition keeps its title when the list gives its code to something else', async (t) => {
+  const {hr, nobody, open, list, publish} = await opened(t, [
+    {code: 'O1', title: 'โครงสร้าง', due: '04-30', page: 'structure'},
+  ])
+  await publish('O1')
+  list('openness', 2570, [{code: 'O1', title: 'แผนบุคลากร', due: '04-30', page: 'hr-plan'}])
+  const [{value: seen}] = (await hr.getJson(`${open.address}/list`)).json().hidden
+  await hr.postJson(`${open.address}/list`, {seen})
+  const titles = async () => [
+    (await nobody.getJson('/open')).json().items[0].title,
+    (await nobody.getJson('/open/2570/O1')).json().title,
+  ]
+  t.deepEqual(await titles(), ['โครงสร้าง', 'O1 โครงสร้าง'])
+  await publishLinkOf(hr, (await open.item('O1')).address)
+  t.deepEqual(await titles(), ['แผนบุคลากร', 'O1 แผนบุคลากร'])
+})
+
+test('wherever demands or check points are ticked, a list that was not read in its source says so', async (t) => {
+  const {hr, open, year, list} = await opened(t)
+  const [item, pmqa] = [(await open.item('O1')).address, await year('pmqa')]
+  const point = (await pmqa.item('1.1')).address
+  for (const path of [
+    item,
+    `${item}/answer`,
+    `${item}/disclosure/pages`,
+    `${item}/disclosure/link`,
+    `${open.address}/publication`,
+  ])
+    t.regex((await hr.get(path)).text, /ไม่ใช่ถ้อยคำของคู่มือ/, path)
+  for (const path of [point, `${point}/pmqa/answer`, `${point}/pmqa/gap`, `${pmqa.address}/pmqa/review`])
+    t.regex((await hr.get(path)).text, /เขียนโดยแบบจำลองภาษา/, path)
+  list('openness', 2571, [{code: 'O1', title: 'โครงสร้าง', due: '04-30', demands: ['มีแผนผัง']}])
+  t.notRegex((await hr.get((await (await year('openness', 2571)).item('O1')).address)).text, /ที่มาของบัญชีรายการ/)
+})
