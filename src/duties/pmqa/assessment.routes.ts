@@ -1,8 +1,8 @@
 import {z} from 'zod'
-import {optionalDecimal, yearlyIndicators} from '../../performance/index.ts'
+import {optionalDecimal} from '../../performance/index.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import {optionalChoice, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
+import {choice, optionalChoice, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
 import type {FieldDefinition, FormValues} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import {changing, type FormRoute, formRoute} from '../../platform/http/form-route.ts'
@@ -14,6 +14,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Work} from '../../platform/work.ts'
 import {dutyAddress} from '../duty.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
+import {doubtOf} from '../list/doubt.ts'
 import {openedYear} from '../year/opened.ts'
 import {
   amend,
@@ -23,10 +24,9 @@ import {
   reportScore,
   review,
   type Step,
-  scoreRange,
   writeProfile,
 } from './assessment.actions.ts'
-import {warningsOf} from './pmqa.page.ts'
+import {indicatorsFor, notice, warningsOf} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'
 import {staffOf, standingNow} from './pmqa.store.ts'
 import {hasReached, type Profile, profileParts, yearWay} from './pmqa.ts'
@@ -100,6 +100,7 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
 
   review({parts, duty, own, asked, incomplete, t}) {
     const codes = (those: Opened['asked']) => those.map(({item}) => item.code).join(', ')
+    const doubt = doubtOf(duty, t)
     const lacks = {
       incomplete: incomplete.join(', '),
       unfinished: codes(asked.filter(({item, complete}) => complete && item.state === 'open')),
@@ -108,7 +109,10 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
     return {
       fields: [{name: 'note', kind: 'textarea', label: 'pmqa.note', max: 2000, optional: true}],
       lead: {score: formatScore(own.overall)},
-      told: Object.entries(lacks).flatMap(([name, codes]) => (codes ? [t(`pmqa.${name}`, {codes})] : [])),
+      told: [
+        ...Object.entries(lacks).flatMap(([name, codes]) => (codes ? [t(`pmqa.${name}`, {codes})] : [])),
+        ...(doubt ? [doubt.text] : []),
+      ],
       act: (work, body, version) =>
         review(work, parts, duty.id, version, readForm(z.object({note: optionalText(2000)}), body).note),
     }
@@ -158,8 +162,9 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
     }
   },
 
-  async indicator({parts, duty, assessment, marks, final, t}) {
-    const all = await yearlyIndicators(parts.db, {...duty, ...scoreRange(marks.levels)})
+  async indicator(year) {
+    const {parts, duty, final, t} = year
+    const {all, chosen, notYet} = await indicatorsFor(parts, year, t)
     const options = all.map(({id, name, aims}) => ({
       value: id,
       label: name,
@@ -167,11 +172,16 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
     }))
     return {
       fields: [{name: 'indicatorId', kind: 'radios', label: 'duty.field.indicator', options}],
-      values: {indicatorId: assessment?.indicatorId ?? all.find(({name}) => /PMQA|4\.0/i.test(name))?.id},
+      values: {indicatorId: chosen?.id},
       lead: {score: formatScore(final.overall)},
-      told: all.length > 0 ? [] : [t('pmqa.noIndicator')],
+      told: all.length === 0 ? [t('pmqa.noIndicator')] : notYet ? [notYet] : [],
       act: (work, body, version) =>
-        reportScore(work, duty.id, version, readForm(z.object({indicatorId: requiredText(26)}), body).indicatorId),
+        reportScore(
+          work,
+          duty.id,
+          version,
+          readForm(z.object({indicatorId: choice(all.map(({id}) => id))}), body).indicatorId,
+        ),
     }
   },
 }
@@ -187,9 +197,13 @@ const stepRoute = (parts: Parts, step: Step): FormRoute => ({
     const place = {title, above, verb: title, action: yearWay(duty.id, step), back: dutyAddress(duty.id)}
     const version = assessment?.version ?? 0
     const page = formPage({...place, lead: t(`pmqa.lead.${step}`, lead), version}, fields, given, t, values)
-    const items = [...told, ...warningsOf(year, t)].map((text) => ({text, href: null}))
-    const notice = items.length > 0 ? {tone: 'attention', title: null, text: null, items} : null
-    show(ctx, parts, 'form', {...page, refused: page.refused ?? notice}, given.status)
+    show(
+      ctx,
+      parts,
+      'form',
+      {...page, refused: page.refused ?? notice([...told, ...warningsOf(year, t)])},
+      given.status,
+    )
   },
   async submit(ctx) {
     const [{act}, {body}] = [await forms[step](await opened(ctx, parts, 'keep')), ctx.state]

@@ -4,6 +4,7 @@ import {can} from '../../platform/access/ability.ts'
 import {decisionAddress, decisionsOf, knownDecision} from '../../platform/decision/index.ts'
 import {blocksModel} from '../../platform/live-page.ts'
 import type {Translate} from '../../platform/messages/index.ts'
+import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {dutySubject, type ItemTable, itemAddress, itemSubject} from '../duty.ts'
 import {standingOfYear} from '../item/standing.store.ts'
@@ -18,7 +19,7 @@ import {asIndicator, formatScore, isShut} from './score.ts'
 import {type Asked, gapOf, type Standing} from './standing.ts'
 
 const told = (score: number | undefined) => (score === undefined ? null : formatScore(score))
-const notice = (texts: string[]) =>
+export const notice = (texts: string[]) =>
   texts.length > 0
     ? {tone: 'attention', title: null, text: null, items: texts.map((text) => ({text, href: null}))}
     : null
@@ -45,19 +46,24 @@ function pathOf({stage, assessment: row}: Standing, {t, lang}: Reading) {
   }))
 }
 
+/** Those that can take the score. `chosen`: the one it was reported to, else the one that is named after it. */
+export async function indicatorsFor({db, clock}: Parts, {duty, marks, assessment}: Standing, t: Translate) {
+  const all = await yearlyIndicators(db, {...duty, ...scoreRange(marks.levels)})
+  const chosen = all.find(({id}) => id === assessment?.indicatorId) ?? all.find(({name}) => /PMQA|4\.0/i.test(name))
+  const after = (chosen ?? all[0])?.opensAfter
+  return {all, chosen, notYet: after && after >= clock.today() ? t('pmqa.reportedAfter', {day: after}) : null}
+}
+
 /** How the agreement's indicator stands to the score. */
 async function reportedOf(now: Standing, {parts, t}: Reading) {
   if (!canTake('indicator', now.stage)) return {fact: [], waits: false, possible: false}
-  const all = await yearlyIndicators(parts.db, {...now.duty, ...scoreRange(now.marks.levels)})
-  const chosen = all.find(({id}) => id === now.assessment?.indicatorId)
-  const same = chosen?.hundredths === now.final.overall
-  const note =
-    chosen?.hundredths == null
-      ? null
-      : t(same ? 'pmqa.reported' : 'pmqa.reportedOther', {score: told(chosen.hundredths) ?? ''})
-  const value = chosen?.name ?? t(all.length > 0 ? 'pmqa.unreported' : 'pmqa.noIndicator')
-  const possible = (chosen ? [chosen] : all).some(({sentOn}) => sentOn === null)
-  return {fact: [{label: t('duty.field.indicator'), value, id: chosen?.id, note}], waits: possible && !same, possible}
+  const {all, chosen, notYet} = await indicatorsFor(parts, now, t)
+  const result = chosen?.hundredths == null ? null : {...chosen, score: formatScore(chosen.hundredths)}
+  const same = result?.hundredths === now.final.overall
+  const note = result ? t(same ? 'pmqa.reported' : 'pmqa.reportedOther', {score: result.score}) : notYet
+  const value = result?.name ?? t(all.length > 0 ? 'pmqa.unreported' : 'pmqa.noIndicator')
+  const possible = !notYet && (result ? [result] : all).some(({sentOn}) => sentOn === null)
+  return {fact: [{label: t('duty.field.indicator'), value, id: result?.id, note}], waits: possible && !same, possible}
 }
 
 async function paperOf({parts: {db}, caller, duty, t}: Reading): Promise<Way[]> {

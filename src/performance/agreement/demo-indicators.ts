@@ -32,7 +32,7 @@ export const ofProvince: DemoIndicator[] = [
   {
     ...percent,
     name: disbursement,
-    weight: 20,
+    weight: 15,
     targets: [80, 85, 90, 95, 100],
     dataSource: 'ระบบ New GFMIS Thai',
     last: [84.6, 91.2, 96.4],
@@ -41,7 +41,7 @@ export const ofProvince: DemoIndicator[] = [
   {
     ...percent,
     name: projects,
-    weight: 20,
+    weight: 15,
     targets: [70, 75, 80, 85, 90],
     dataSource: 'รายงานความก้าวหน้าโครงการของส่วนราชการ',
     last: [72, 79, 88],
@@ -96,6 +96,16 @@ export const ofProvince: DemoIndicator[] = [
     dataSource: 'ระบบบัญชีข้อมูลภาครัฐ',
     last: [0, 1, 1],
     now: 1,
+  },
+  {
+    name: 'ผลการประเมินสถานะการเป็นระบบราชการ 4.0 (PMQA 4.0)',
+    weight: 10,
+    measure: 'คะแนน',
+    direction: 'rising',
+    targets: [280, 290, 300, 310, 320],
+    dataSource: 'การประเมินตนเองของจังหวัดตามเกณฑ์ PMQA 4.0',
+    last: [286, 297, 311.9],
+    now: undefined,
   },
 ]
 

@@ -18,6 +18,13 @@ export async function yearlyIndicators(db: Reader, {unitId, fiscalYear, above, m
       join.onRef('result.indicatorId', '=', 'indicator.id').onRef('result.period', '=', 'report.period'),
     )
     .select(['indicator.id', 'indicator.name', 'indicator.targets', 'result.value', 'result.version', 'report.sentOn'])
+    .select(({selectFrom}) =>
+      selectFrom('agreementReport as earlier')
+        .select(({fn}) => fn.max('earlier.endsOn').as('endsOn'))
+        .whereRef('earlier.agreementId', '=', 'agreement.id')
+        .where('earlier.period', '<', wholeYear)
+        .as('opensAfter'),
+    )
     .where('agreement.level', '=', 'province')
     .where('agreement.unitId', '=', unitId)
     .where('agreement.fiscalYear', '=', fiscalYear)

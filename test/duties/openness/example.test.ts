@@ -1,6 +1,9 @@
 import test from 'ava'
 import {provinceUnit} from '../../../src/compliance/index.ts'
 import {opennessFacts} from '../../../src/duties/openness/index.ts'
+import {indicatorsFor} from '../../../src/duties/pmqa/pmqa.page.ts'
+import {twoYears} from '../../../src/duties/pmqa/pmqa.store.ts'
+import {translator} from '../../../src/platform/messages/index.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {linesOf} from '../../support/live.ts'
 
@@ -18,4 +21,12 @@ test('the example published all of last year, and its audit results name no agen
   const results = String(await linesOf({parts, province}, 'audit-results', 2569))
   t.regex(results, /ข้อตรวจพบที่แจ้งหน่วยรับตรวจระหว่างปี \| [1-9]/)
   t.notRegex(results, /สำนักงาน|ที่ทำการ/)
+})
+
+test('the example’s agreement has last year’s score of PMQA, and takes this year’s in the last quarter', async (t) => {
+  const parts = await seeded(t, exampleProvince)
+  const [now, last] = await twoYears(parts.db, (await provinceUnit(parts.db)) ?? '', 2570)
+  if (!now || !last) return t.fail('two years')
+  t.like(await indicatorsFor(parts, last, translator('th')), {chosen: {hundredths: last.own.overall}, notYet: null})
+  t.regex(String((await indicatorsFor(parts, now, translator('th'))).notYet), /30 มิ\.ย\. 2570/)
 })
