@@ -106,7 +106,7 @@ export function itemFormRoutes(router: Routes, parts: Parts): void {
   route({
     name: 'answer',
     by: 'answer',
-    form: answerForm,
+    form: (opened) => answerForm(opened),
     async act(work, opened, ctx) {
       const {item} = opened
       const {met, ...given} = readForm((await answerForm(opened, work.db)).input, ctx.state.body)
