@@ -97,16 +97,6 @@ export function recordFormRoutes<R extends Row>(router: Routes, parts: Parts, of
 
 export const typedDay = (day: Day): string => formatDay(day, 'th', 'numeric')
 
-/** Fields whose labels are `<words>.field.<name>`. */
-export const fieldsOf =
-  (words: string) =>
-  (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
-    name,
-    kind,
-    label: `${words}.field.${name}`,
-    ...more,
-  })
-
 export const optionsOf = (words: string, values: readonly string[], t: Translate) =>
   values.map((value) => ({value, label: t(`${words}.${value}`)}))
 

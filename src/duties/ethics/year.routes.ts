@@ -3,7 +3,7 @@ import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {choice, flag, optionalText, requiredText, thaiDate, wholeNumber} from '../../platform/http/fields.ts'
 import type {FieldDefinition, FormValues} from '../../platform/http/form.ts'
-import {formPage} from '../../platform/http/form-page.ts'
+import {fieldsOf, formPage} from '../../platform/http/form-page.ts'
 import {callerOf, formRoute} from '../../platform/http/form-route.ts'
 import {show} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
@@ -25,12 +25,7 @@ type Opened = Awaited<ReturnType<typeof openedYear>>
 type Form = {fields: FieldDefinition[]; values?: FormValues; version?: number}
 
 const version = z.coerce.number().int().catch(0)
-const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
-  name,
-  kind,
-  label: `duty.field.${name}`,
-  ...more,
-})
+const field = fieldsOf('duty')
 
 const activityFields = ({t}: Opened) => [
   field('kind', 'radios', {
@@ -56,12 +51,6 @@ const activityIn = ({fiscalYear}: DutyTable, today: Day) =>
     words: optionalText(2000),
   })
 
-async function ethicsYear(ctx: Ctx, parts: Parts, action: 'read' | 'keep'): Promise<Opened> {
-  const opened = await openedYear(ctx, parts, action)
-  if (opened.duty.kind !== 'ethics') throw notFound()
-  return opened
-}
-
 export function ethicsYearRoutes(router: Routes, parts: Parts): void {
   const route = (
     [path, name = path]: [path: string, name?: string],
@@ -71,14 +60,14 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
     formRoute(router, {
       path: `${ethicsYearAddress(':id')}/${path}`,
       async show(ctx, given) {
-        const opened = await ethicsYear(ctx, parts, 'keep')
+        const opened = await openedYear(ctx, parts, 'keep', 'ethics')
         const [{t, above, duty}, {fields, values, ...seen}] = [opened, await form(opened, ctx)]
         const said = {title: t(`ethics.way.${name}`), lead: t(`ethics.lead.${name}`), verb: t('dutyItem.save')}
         const place = {...said, ...seen, above, action: ctx.path, back: dutyAddress(duty.id)}
         show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
       },
       async submit(ctx) {
-        const {duty} = await ethicsYear(ctx, parts, 'keep')
+        const {duty} = await openedYear(ctx, parts, 'keep', 'ethics')
         const location = dutyAddress(duty.id)
         await inWork(parts, callerOf(ctx), (work) => act(work, duty, ctx).then(() => location))
         return {location, said: {key: 'dutyItem.said'}}
@@ -146,7 +135,7 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
     },
   )
   router.get(`${ethicsYearAddress(':id')}/report`, async (ctx) => {
-    const {duty} = await ethicsYear(ctx as Ctx, parts, 'read')
+    const {duty} = await openedYear(ctx as Ctx, parts, 'read', 'ethics')
     await showIssued(ctx as Ctx, parts, reportPaper, duty.id)
   })
 }

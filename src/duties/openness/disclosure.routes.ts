@@ -34,17 +34,11 @@ type Form = {
   act(work: Work, opened: Opened, ctx: Ctx, version: number): Promise<void>
 }
 
-async function ownItem(ctx: Ctx, parts: Parts, action: 'read' | 'keep'): Promise<Opened> {
-  const opened = await openedItem(ctx, parts, action)
-  if (opened.item.kind !== 'openness') throw notFound()
-  return opened
-}
-
 function route(router: Routes, parts: Parts, {name, below = '', form, act}: Form): void {
   formRoute(router, {
     path: disclosureAddress(':id', name + below),
     async show(ctx, given) {
-      const opened = await ownItem(ctx, parts, 'keep')
+      const opened = await openedItem(ctx, parts, 'keep', 'openness')
       const {item, duty, above, t} = opened
       const {fields, values, version = item.version, preview} = await form(opened)
       const place = {
@@ -62,7 +56,7 @@ function route(router: Routes, parts: Parts, {name, below = '', form, act}: Form
       else show(ctx, parts, 'form', name === 'link' ? doubted(page, duty, t) : page, given.status)
     },
     async submit(ctx) {
-      const opened = await ownItem(ctx, parts, 'keep')
+      const opened = await openedItem(ctx, parts, 'keep', 'openness')
       const location = await inWork(parts, callerOf(ctx), async (work) => {
         await act(work, opened, ctx, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
         return itemAddress(opened.item.id)
@@ -190,7 +184,7 @@ export function disclosureRoutes(router: Routes, parts: Parts): void {
   for (const form of [publishing, linking, withdrawing, scoring]) route(router, parts, form)
   router.get(disclosureAddress(':id', 'editions/:edition'), async (context) => {
     const ctx = context as Ctx
-    const {item, above, t} = await ownItem(ctx, parts, 'read')
+    const {item, above, t} = await openedItem(ctx, parts, 'read', 'openness')
     const row = await editionOf(parts.db, item.id, String(ctx.params.edition))
     if (!row) throw notFound()
     const edition = t('openness.edition', {edition: row.edition, day: row.publishedOn})

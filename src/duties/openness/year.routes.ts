@@ -8,7 +8,6 @@ import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts
 import {listPage} from '../../platform/http/list-page.ts'
 import {show} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
-import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {inWork} from '../../platform/work.ts'
@@ -27,7 +26,7 @@ export function opennessYearRoutes(router: Routes, parts: Parts): void {
     path: publicationAddress(':id'),
     show: (ctx, given) => showReady(ctx, parts, given),
     async submit(ctx) {
-      const {duty} = await ownYear(ctx, parts, 'keep')
+      const {duty} = await openedYear(ctx, parts, 'keep', 'openness')
       const some = choices((await itemsOf(parts.db, duty.id)).map(({code}) => code))
       const input = z.object({
         items: some.refine((codes) => codes.length > 0, 'openness.problem.none'),
@@ -44,16 +43,10 @@ export function opennessYearRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function ownYear(ctx: Ctx, parts: Parts, action: 'read' | 'keep') {
-  const opened = await openedYear(ctx, parts, action)
-  if (opened.duty.kind !== 'openness') throw notFound()
-  return opened
-}
-
 const nameOf = ({code, title}: ItemTable) => `${code} ${title}`
 
 async function showReady(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {duty, above, t} = await ownYear(ctx, parts, 'keep')
+  const {duty, above, t} = await openedYear(ctx, parts, 'keep', 'openness')
   const waiting = (await standingOf(parts.db, duty.id)).filter(
     ({item, latest}) => item.page !== null && isOwed(item) && latest?.state !== 'standing',
   )
@@ -90,7 +83,7 @@ async function showReady(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
 }
 
 async function showAll(ctx: Ctx, parts: Parts): Promise<void> {
-  const {duty, above, lang, t} = await ownYear(ctx, parts, 'read')
+  const {duty, above, lang, t} = await openedYear(ctx, parts, 'read', 'openness')
   const site = parts.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const rows = (await standingOf(parts.db, duty.id))
     .filter(({item, latest}) => item.state !== 'dropped' || latest?.state === 'standing')

@@ -8,7 +8,7 @@ import {formPage} from '../../platform/http/form-page.ts'
 import {changing, type FormRoute, formRoute} from '../../platform/http/form-route.ts'
 import {show} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
-import {invalidField, notFound} from '../../platform/refusal.ts'
+import {invalidField} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Work} from '../../platform/work.ts'
@@ -33,8 +33,7 @@ import {hasReached, type Profile, profileParts, yearWay} from './pmqa.ts'
 import {formatScore, highestScore} from './score.ts'
 
 async function opened(ctx: Ctx, parts: Parts, action: 'read' | 'keep') {
-  const reading = await openedYear(ctx, parts, action)
-  if (reading.duty.kind !== 'pmqa') throw notFound()
+  const reading = await openedYear(ctx, parts, action, 'pmqa')
   return {...reading, ...(await standingNow(parts.db, reading.duty))}
 }
 type Opened = Awaited<ReturnType<typeof opened>>

@@ -5,7 +5,15 @@ import {wordsFor} from '../../platform/http/page.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {duties, dutyById, dutyName, items} from '../duty.store.ts'
-import {type DutyTable, dutiesAddress, dutyAddress, dutySubject, itemAddress, itemSubject} from '../duty.ts'
+import {
+  type DutyKind,
+  type DutyTable,
+  dutiesAddress,
+  dutyAddress,
+  dutySubject,
+  itemAddress,
+  itemSubject,
+} from '../duty.ts'
 import type {Reading, Section} from '../work-of-kind.ts'
 
 type Action = 'read' | 'answer' | 'keep'
@@ -25,18 +33,18 @@ function reading(ctx: Ctx, parts: Parts, duty: DutyTable, allows: (action: Actio
 const allowing = (ability: Ability, subject: string, row: object) => (action: Action) =>
   can(ability, action, subject, row)
 
-/** `above`: the crumbs of a page below it. @throws Refusal not-found; forbidden */
-export async function openedYear(ctx: Ctx, parts: Parts, action: Action = 'read') {
+/** `above`: the crumbs of a page below it. `kind`: the only one that has this address. @throws Refusal not-found; forbidden */
+export async function openedYear(ctx: Ctx, parts: Parts, action: Action = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
   const duty = await duties.one(parts.db, ability, String(ctx.params.id))
-  if (!duty) throw notFound()
+  if (!duty || (kind && duty.kind !== kind)) throw notFound()
   return reading(ctx, parts, duty, allowing(ability, dutySubject, duty), action)
 }
 
-export async function openedItem(ctx: Ctx, parts: Parts, action: Action = 'read') {
+export async function openedItem(ctx: Ctx, parts: Parts, action: Action = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
   const item = await items.one(parts.db, ability, String(ctx.params.id))
-  if (!item) throw notFound()
+  if (!item || (kind && item.kind !== kind)) throw notFound()
   const read = reading(ctx, parts, await dutyById(parts.db, item.dutyId), allowing(ability, itemSubject, item), action)
   return {...read, item, above: [...read.above, {label: item.code, href: itemAddress(item.id)}]}
 }

@@ -6,20 +6,13 @@ import {officeNames, postOf} from '../../platform/decision/index.ts'
 import {attachAll, uploadsOf} from '../../platform/files/index.ts'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {choice, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
+import {fieldsOf} from '../../platform/http/form-page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {conflict, notFound, type Problem} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {isCalled} from '../../platform/thai/same-name.ts'
 import type {Work} from '../../platform/work.ts'
-import {
-  dayProblems,
-  fieldsOf,
-  optionsOf,
-  type RecordForm,
-  type RecordForms,
-  type Sent,
-  versionSent,
-} from '../record-form.ts'
+import {dayProblems, optionsOf, type RecordForm, type RecordForms, type Sent, versionSent} from '../record-form.ts'
 import {gifts} from './gift.store.ts'
 import {giftAddress, giftName, giftSubject, giftsAddress, outcomes} from './gift.ts'
 import {type GiftLaw, giftLaw} from './law.ts'

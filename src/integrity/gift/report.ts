@@ -13,12 +13,13 @@ import {
   thaiDate,
 } from '../../platform/http/fields.ts'
 import type {FieldDefinition, FormValues, Option} from '../../platform/http/form.ts'
+import {fieldsOf} from '../../platform/http/form-page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
-import {dayProblems, fieldsOf, optionsOf, type Sent, typedDay} from '../record-form.ts'
+import {dayProblems, optionsOf, type Sent, typedDay} from '../record-form.ts'
 import {givers, type Item, itemKinds, itemsOf} from './gift.ts'
 import type {GiftTable} from './tables.ts'
 

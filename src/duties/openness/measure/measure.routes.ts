@@ -11,8 +11,7 @@ import {
   requiredText,
   thaiDate,
 } from '../../../platform/http/fields.ts'
-import type {FieldDefinition} from '../../../platform/http/form.ts'
-import {confirmButton, formPage} from '../../../platform/http/form-page.ts'
+import {confirmButton, fieldsOf, formPage} from '../../../platform/http/form-page.ts'
 import {actionRoute, callerOf, formRoute, type Given} from '../../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../../platform/http/page.ts'
 import {queryOf} from '../../../platform/http/query.ts'
@@ -149,12 +148,7 @@ function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
   return readForm(measureInput, body, problems)
 }
 
-const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
-  name,
-  kind,
-  label: `measure.field.${name}`,
-  ...more,
-})
+const field = fieldsOf('measure')
 
 async function showForm(ctx: Ctx, parts: Parts, given: Given, row: Measure | null): Promise<void> {
   const [t, year] = [wordsFor(ctx), row?.fiscalYear ?? (await askedIn(ctx, parts, 'keep')).year]
