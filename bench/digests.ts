@@ -69,7 +69,7 @@ report({name: 'a page during the digests / without', ratio: busy / quiet, limit:
 
 const secretary = await signedIn(parts, client, 'secretary')
 const {committeeId} = await parts.db.selectFrom('meeting').select('committeeId').executeTakeFirstOrThrow()
-const saving = (config: typeof parts.config.mail) => async () => {
+const saving = (config: typeof server | null) => async () => {
   parts.config.mail = config
   const {status} = await secretary.post('/meetings', {
     committeeId,

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '../../src/platform/jobs/index.ts'
-import {box, follow, heading} from './deeds.ts'
+import {box, goOnBy, heading} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
@@ -11,7 +11,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
   const {as, parts} = house()
   const page = await as('hr-officer')
   await page.goto('/')
-  await follow(page.getByRole('link', {name: 'รายการที่ไม่เป็นไปตามเกณฑ์'}))
+  await goOnBy(page.getByRole('link', {name: 'รายการที่ไม่เป็นไปตามเกณฑ์'}))
   t.is(await page.locator('tbody tr').count(), 6)
   await page.locator('tr', {hasText: misdated}).getByRole('link').first().click()
   await heading(page, 'วันพ้นจากราชการ').waitFor()

@@ -8,7 +8,7 @@ import {inWork} from '../../src/platform/work.ts'
 import {villager} from '../support/centre.ts'
 import {consoleCaller} from '../support/console.ts'
 import {axe, tooWide} from './checks.ts'
-import {follow} from './deeds.ts'
+import {goOnBy} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: seedProvince})
@@ -49,7 +49,7 @@ test.serial('a consumer’s case goes from the sheet to the sub-committee, on a 
   }
   const send = async (name: string) => {
     t.deepEqual(await tooWide(page), [])
-    await page.getByRole('button', {name}).click()
+    await goOnBy(page.getByRole('button', {name}))
     await page.locator('#consumer').waitFor()
   }
   await page.goto(matterAddress(id))
@@ -91,7 +91,7 @@ test.serial('a consumer’s case goes from the sheet to the sub-committee, on a 
   t.regex(offered, /เรื่องร้องทุกข์ของผู้บริโภค ที่/)
   t.notRegex(offered, /บัวลา|เจ้าของร้าน/)
 
-  await follow(page.getByRole('link', {name: 'หนังสือส่งคณะอนุกรรมการ', exact: true}))
+  await goOnBy(page.getByRole('link', {name: 'หนังสือส่งคณะอนุกรรมการ', exact: true}))
   t.regex(await page.locator('main').innerText(), /นางบัวลา ผาสุข[\s\S]*ไกล่เกลี่ยแล้ว 2 ครั้ง/)
   await page.goBack()
   await next('บันทึกผลจากคณะอนุกรรมการ')

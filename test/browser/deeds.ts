@@ -4,7 +4,7 @@ import type {Locator, Page} from 'playwright-core'
 export const workbookType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
 /** Clicks what leads to another page, and waits for all of it: a click alone ends when the page has begun to arrive. */
-export async function follow(to: Locator): Promise<void> {
+export async function goOnBy(to: Locator): Promise<void> {
   await to.click()
   await to.page().waitForLoadState()
 }

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {committeesDemo} from '../../src/committee/committee/demo.ts'
 import {seedProvince} from '../../src/demo/province.ts'
-import {follow} from './deeds.ts'
+import {goOnBy} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({
@@ -86,7 +86,7 @@ test.serial(
     await page.getByLabel(/เสียงชี้ขาดของประธาน/).selectOption('for')
     await page.getByRole('button', {name: 'บันทึกมติและปิดเรื่อง'}).click()
     await page.getByText(/ชี้ขาดเห็นชอบ: ผ่าน/).waitFor()
-    await follow(page.locator('#room-agenda').getByRole('link', {name: about}))
+    await goOnBy(page.locator('#room-agenda').getByRole('link', {name: about}))
     t.regex((await page.locator('#matter').innerText()) ?? '', /เห็นชอบตามที่เสนอ/)
     await page.getByRole('link', {name: 'บันทึกความเห็นแย้ง'}).click()
     await page.getByLabel('กรรมการผู้เห็นแย้ง').selectOption({label: 'นายธรรมรงค์ พันธุ์ดี'})

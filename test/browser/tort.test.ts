@@ -12,6 +12,7 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
     for (const [name, value] of Object.entries(typed)) await page.locator(`main [name="${name}"]`).fill(value)
     await page.locator('main form button[type="submit"]').click()
     await page.getByText(said).waitFor()
+    await page.waitForLoadState()
   }
   const step = async (link: string, typed: Record<string, string>) => {
     await follow(link)
