@@ -3,11 +3,13 @@ import {attachAll} from '../../platform/files/index.ts'
 import type {Upload} from '../../platform/http/context.ts'
 import {optionalThaiDate, requiredText, thaiDate} from '../../platform/http/fields.ts'
 import {forbidden, invalid, type Problem} from '../../platform/refusal.ts'
+import {numberKey} from '../../platform/thai/digits.ts'
 import type {Work} from '../../platform/work.ts'
 import {version} from '../order/order.ts'
-import {provinceOfUnit} from '../unit/unit.store.ts'
+import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {keptUnits} from '../workbook/office.ts'
 import {letters} from './liaison.ts'
+import type {Letter} from './tables.ts'
 
 export const letterInput = z.object({
   number: requiredText(100),
@@ -42,10 +44,12 @@ export async function keepLetter(
   const [kept] = keptUnits(work.actor)
   if (!kept) throw forbidden()
   const unitId = row?.unitId ?? (await provinceOfUnit(work.db, kept))
-  const {number, datedOn} = given
-  const same = letters.all(work.db, work.ability).where((where) => where.and({unitId, number, datedOn}))
+  // of two who enter one letter, the second has to find the first
+  await lockProvince(work.db, unitId)
+  const ofDay = letters.all(work.db, work.ability).where((where) => where.and({unitId, datedOn: given.datedOn}))
+  const isSame = (other: Letter) => other.id !== id && numberKey(other.number) === numberKey(given.number)
   refuse(
-    [(await same.execute()).some((other) => other.id !== id), 'number', 'there'],
+    [(await ofDay.execute()).some(isSame), 'number', 'there'],
     [given.datedOn > work.today, 'datedOn', 'notYet'],
     [given.datedOn > (row?.answeredOn ?? given.datedOn), 'datedOn', 'afterAnswer'],
     [given.dueOn !== null && given.dueOn < given.datedOn, 'dueOn', 'beforeLetter'],

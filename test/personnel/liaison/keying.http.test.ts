@@ -51,3 +51,11 @@ test('a letter stands in the work of HR until somebody has answered it', async (
   t.regex((await chief.get(letters)).text, /นางสุดา 15 ม.ค. 2570.*ตอบแล้วหลังกำหนด/s)
   t.notRegex((await hr.get('/')).text, /สำรวจกำลังคน/)
 })
+
+test('a letter is entered once, from however many tabs and in whichever digits', async (t) => {
+  const {hr} = await hrDesk(t)
+  const enter = async (number: string) =>
+    (await hr.post(`${letters}/new`, {number, title: 'สำรวจกำลังคน', datedOn: '5/1/2570'})).status
+  t.deepEqual((await Promise.all(['ว 2', 'ว 2', 'ว 2', 'ว 2'].map(enter))).sort(), [303, 422, 422, 422])
+  t.is(await enter('ว๒'), 422)
+})
