@@ -98,3 +98,15 @@ test('HR may propose against the table with a reason, is warned of what changes,
   t.is((await hr.post(list('dropped'), {ids})).status, 303)
   t.like((await page(list('not'))).items, [{id: ids}])
 })
+
+test('nobody reaches a class while his proposal of an earlier year awaits its gazette', async (t) => {
+  const {hr, page, official} = await hrDesk(t)
+  const ids = `${official.id}-order`
+  await hr.post(list('reach'), {ids})
+  t.deepEqual((await page(list('reach', 2571))).items, [])
+  t.regex((await page(list('not', 2571))).items[0].cells[3].text, /ไว้ในปี 2570 และยังไม่ได้บันทึกผล/)
+  const wrong = await hr.post(list('proposed'), {ids, sentOn: '16/1/2570'})
+  t.regex(wrong.text, /href="#f-letter".*href="#f-sentOn"/s)
+  await hr.post(list('proposed'), {ids, step: 'drop', whyDropped: 'ไม่ได้รับ'})
+  t.like((await page(list('reach', 2571))).items, [{id: ids}])
+})

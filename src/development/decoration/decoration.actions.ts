@@ -1,10 +1,11 @@
 import {z} from 'zod'
 import {decorationNames, lockProvince, provinceOfUnit, recordDecorations, serviceMedal} from '../../personnel/index.ts'
 import {can, canSome} from '../../platform/access/ability.ts'
+import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {choice, requiredText, thaiDate} from '../../platform/http/fields.ts'
 import {nothingElse, readTicks, tickedAmong} from '../../platform/http/tick-page.ts'
-import {forbidden, invalid, invalidField, notFound} from '../../platform/refusal.ts'
+import {forbidden, invalid, notFound} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Caller, Work} from '../../platform/work.ts'
 import {type Proposal, proposals} from './decoration.ts'
@@ -22,8 +23,18 @@ export type Which = {year: number; view: View; within?: (row: Listed) => boolean
 
 const byHand = z.object({decoration: choice(decorationNames), ground: requiredText(1000)})
 const dropping = z.object({whyDropped: requiredText(1000)})
-const sending = z.object({letter: requiredText(100), sentOn: thaiDate()})
-const announcing = z.object({gazette: requiredText(200), grantedOn: thaiDate()})
+const notYet = (field: string, day: Day | undefined, today: Day) =>
+  day && day > today ? [problemAt(field, 'decoration.problem.notYet')] : []
+
+const sending = (today: Day) =>
+  alsoBetween(z.object({letter: requiredText(100), sentOn: thaiDate()}), ({sentOn}) => notYet('sentOn', sentOn, today))
+
+const announcing = (year: number, today: Day) =>
+  alsoBetween(z.object({gazette: requiredText(200), grantedOn: thaiDate()}), ({grantedOn}) =>
+    grantedOn && thisYear(grantedOn) < year
+      ? [problemAt('grantedOn', 'decoration.problem.beforeYear', {year})]
+      : notYet('grantedOn', grantedOn, today),
+  )
 
 /** Takes the ticked rows of one view a step further, all or none. @returns how many @throws Refusal */
 export async function advance(work: Work, {year, view, within = () => true}: Which, body: Body): Promise<number> {
@@ -44,8 +55,8 @@ export async function advance(work: Work, {year, view, within = () => true}: Whi
   if (isUnderWay && body.step === 'drop') await change(work, ...(await ticked(dropping)), 'dropped')
   else if (view === 'reach') await propose(work, year, (await ticked(nothingElse))[0], null)
   else if (view === 'not') await propose(work, year, ...(await ticked(byHand)))
-  else if (view === 'proposed') await send(work, ...(await ticked(sending)))
-  else if (view === 'sent') await announce(work, year, ...(await ticked(announcing)))
+  else if (view === 'proposed') await change(work, ...(await ticked(sending(work.today))), 'sent')
+  else if (view === 'sent') await announce(work, ...(await ticked(announcing(year, work.today))))
   else if (view === 'dropped')
     for (const row of (await ticked(nothingElse))[0]) await proposals.remove(work, row.proposal!)
   else throw notFound()
@@ -77,19 +88,8 @@ async function change(work: Work, rows: Listed[], given: Partial<Proposal>, stat
   for (const {proposal} of rows) await proposals.change(work, proposal!, {...given, state}, state)
 }
 
-function assertPast({today}: Work, field: string, day: Day): void {
-  if (day > today) throw invalidField(field, 'decoration.problem.notYet')
-}
-
-async function send(work: Work, rows: Listed[], given: z.output<typeof sending>): Promise<void> {
-  assertPast(work, 'sentOn', given.sentOn)
-  await change(work, rows, given, 'sent')
-}
-
 /** The gazette writes the entry in each file, unless somebody has typed it there already. */
-async function announce(work: Work, year: number, rows: Listed[], given: z.output<typeof announcing>): Promise<void> {
-  assertPast(work, 'grantedOn', given.grantedOn)
-  if (thisYear(given.grantedOn) < year) throw invalidField('grantedOn', 'decoration.problem.beforeYear', {year})
+async function announce(work: Work, rows: Listed[], given: {gazette: string; grantedOn: Day}): Promise<void> {
   await change(work, rows, given, 'announced')
   const granted = rows
     .filter(({career, decoration}) => !career.decorations.some(({name}) => usualName(name) === decoration))

@@ -4,9 +4,9 @@ import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Message} from '../../platform/refusal.ts'
 import {buddhistOffset, type Day, yearOf} from '../../platform/thai/day.ts'
-import {proposalsOfYear} from './decoration.store.ts'
+import {proposalsUpTo} from './decoration.store.ts'
 import {type Family, type Proposal, states} from './decoration.ts'
-import {medalFor, orderFor, termsOf} from './reach.ts'
+import {medalFor, orderFor, termsOf, type Verdict} from './reach.ts'
 
 export const views = ['reach', 'not', ...states] as const
 export type View = (typeof views)[number]
@@ -27,15 +27,24 @@ export const thisYear = (today: Day): number => yearOf(today) + buddhistOffset
 /** Today's files say nothing of earlier years than the last, whose gazette may still be to come. */
 export const isJudged = (year: number, today: Day): boolean => Math.abs(year - thisYear(today)) <= 1
 
+/** The file does not know of an earlier year's proposal until its gazette. */
+const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict =>
+  earlier
+    ? {decoration: null, why: [{key: 'decoration.why.awaited', values: {name: earlier.decoration, year: earlier.year}}]}
+    : verdict
+
 export async function listOf(db: Reader, ability: Ability, year: number, today: Day): Promise<Listed[]> {
-  const [careers, made] = await Promise.all([careersFor(db, ability), proposalsOfYear(db, year)])
-  const byKey = new Map(made.map((each) => [`${each.officialId}-${each.family}`, each]))
+  const [careers, made] = await Promise.all([careersFor(db, ability), proposalsUpTo(db, year)])
+  const keyed = (some: Proposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
+  const byKey = keyed(made.filter((each) => each.year === year))
+  const awaited = keyed(made.filter((each) => each.year < year))
   const terms = isJudged(year, today) ? termsOf(year) : null
   return careers.flatMap((career) =>
     (['order', 'medal'] as const).flatMap((family): Listed[] => {
       const id = `${career.id}-${family}`
       const proposal = byKey.get(id) ?? null
-      const verdict = terms && (family === 'order' ? orderFor : medalFor)(career, terms)
+      const ofFile = terms && (family === 'order' ? orderFor : medalFor)(career, terms)
+      const verdict = ofFile && unlessAwaited(ofFile, awaited.get(id))
       if (proposal) {
         const isUnderWay = proposal.state === 'proposed' || proposal.state === 'sent'
         const why = isUnderWay && verdict?.decoration === null && proposal.ground === null ? verdict.why : []
