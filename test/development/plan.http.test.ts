@@ -93,7 +93,7 @@ test('a change asks both again, and nobody agrees to what he has not seen', asyn
 })
 
 test('the superior finds an activity done or moves it into next year, and the days are counted', async (t) => {
-  const {plan, first, second, head, official, hr} = await agreedPlan(t)
+  const {parts, id: unit, plan, first, second, head, otherHead, official, hr} = await agreedPlan(t)
   t.regex((await head.client.get('/')).text, /ติดตามผลแผนพัฒนารายบุคคล/)
   const address = await send(t, hr, `${development}/courses/new`, course())
   const offered = (await hr.get(`${address}/participants`)).text
@@ -113,4 +113,19 @@ test('the superior finds an activity done or moves it into next year, and the da
   t.is((await read(hr, plan)).status.label, 'ติดตามผลครบแล้ว')
   const next = await read(official.client, (await read(official.client, `${development}/plans?year=2571`)).own)
   t.like(next, {status: {label: 'ร่าง'}, activities: [{need: 'การใช้ตารางคำนวณ', under: '1 ต.ค. 2570 – 30 ก.ย. 2571'}]})
+  await moved(parts, official.id, unit(culture), '2027-04-05')
+  await planJob(parts.db, {kind: followJob})
+  await doJobs(t, parts)
+  const statuses = [(await head.client.get(plan)).status, (await otherHead.client.get(plan)).status]
+  t.deepEqual(statuses, [404, 200], 'a plan that is done goes with him too while its year runs')
+})
+
+test('two who begin the same plan or the same year at once make one, and the second is told', async (t) => {
+  const {hr, head, official, begin, tell} = await appraisedOffice(t)
+  await tell()
+  const begun = await Promise.all([head.client, official.client, hr].map((client) => client.post(begin)))
+  for (const {status} of begun) t.true([303, 409].includes(status), String(status))
+  t.is((await read(hr, `${development}/plans`)).items.length, 1)
+  const aims = await Promise.all(['ก', 'ข', 'ค'].map((aims) => hr.post(`${development}/edit`, {aims, budget: '1'})))
+  t.deepEqual(aims.map(({status}) => status).sort(), [303, 409, 409])
 })

@@ -1,6 +1,7 @@
 import {z} from 'zod'
 import {leftService} from '../../personnel/index.ts'
 import {can} from '../../platform/access/ability.ts'
+import {unlessThere} from '../../platform/db/unless-there.ts'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {choice, optionalChoice, optionalWholeNumber, requiredText, thaiDate} from '../../platform/http/fields.ts'
 import {readForm} from '../../platform/http/read-form.ts'
@@ -43,8 +44,9 @@ async function planFor(work: Work, officialId: string, fiscalYear: number, appra
   const [place] = await placesOf(work.db, official ? [official] : [], work.today)
   if (!place) throw notFound()
   if (official?.status === leftService) throw conflict('individualPlan.problem.left')
-  const id = await plans.add(work, 'write', {...place, officialId, fiscalYear, appraisalId, state: 'draft'}, 'begun')
-  return plans.locked(work, id, null)
+  const execute = () =>
+    plans.add(work, 'write', {...place, officialId, fiscalYear, appraisalId, state: 'draft'}, 'begun')
+  return plans.locked(work, await unlessThere({execute}, () => conflict('refusal.changed')), null)
 }
 
 /** What one agreed to is no longer what stands there: both are asked again. */

@@ -101,12 +101,12 @@ export const coursesFor = (db: Reader, {officialId, fiscalYear}: Plan, needs: st
     .orderBy('startsOn')
     .execute()
 
-/** With where their officials work now. */
-export const unfinishedPlans = (db: Reader) =>
+/** Plans that are not done or whose year is not over, with where their officials work now. */
+export const runningPlans = (db: Reader, fiscalYear: number) =>
   db
     .selectFrom('individualPlan')
     .innerJoin('official', 'official.id', 'individualPlan.officialId')
     .selectAll('individualPlan')
     .select('official.unitId as worksIn')
-    .where('state', '!=', 'done')
+    .where((is) => is.or([is('state', '!=', 'done'), is('fiscalYear', '>=', fiscalYear)]))
     .execute()

@@ -4,10 +4,11 @@ import type {Reader} from '../../platform/db/database.ts'
 import type {JobRunner} from '../../platform/jobs/job.ts'
 import {translator} from '../../platform/messages/index.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {differs} from '../../platform/with-events.ts'
 import {inWork} from '../../platform/work.ts'
 import {officialsOf} from '../names.store.ts'
-import {unfinishedPlans} from './plan.store.ts'
+import {runningPlans} from './plan.store.ts'
 import {plans} from './plan.ts'
 
 type Official = {id: string; unitId: string}
@@ -28,7 +29,7 @@ export async function placesOf(db: Reader, officials: Official[], today: Day) {
 
 /** What was agreed stays agreed under a new superior. */
 export const followSuperiors: JobRunner = async (parts, {caller}) => {
-  const open = await unfinishedPlans(parts.db)
+  const open = await runningPlans(parts.db, fiscalYearOf(parts.clock.today()))
   const officials = open.map(({officialId, worksIn}) => ({id: officialId, unitId: worksIn}))
   const places = await placesOf(parts.db, officials, parts.clock.today())
   let changed = 0

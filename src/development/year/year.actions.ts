@@ -1,6 +1,8 @@
 import {z} from 'zod'
+import {unlessThere} from '../../platform/db/unless-there.ts'
 import {baht, optionalBaht, requiredText} from '../../platform/http/fields.ts'
 import {readForm} from '../../platform/http/read-form.ts'
+import {conflict} from '../../platform/refusal.ts'
 import type {Work} from '../../platform/work.ts'
 import {type Body, version} from '../asked.ts'
 import {type Year, yearPlanOf} from './year.store.ts'
@@ -14,5 +16,7 @@ export async function planYear(work: Work, year: Year, body: Body): Promise<void
   const {version: seen, ...given} = readForm(form, body)
   await assertOpen(work.db, year)
   const there = await yearPlanOf(work.db, year)
-  await years.put(work, there && (await years.locked(work, there.id, seen)), {...year, ...given}, 'planned')
+  const held = there && (await years.locked(work, there.id, seen))
+  const execute = () => years.put(work, held, {...year, ...given}, 'planned')
+  await unlessThere({execute}, () => conflict('refusal.changed'))
 }
