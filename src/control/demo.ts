@@ -96,6 +96,7 @@ async function report(parts: Parts, unitId: string, agencies: string[], fiscalYe
   const version = await versionOf(reportById(parts.db, id))
   const merged = {
     ...components,
+    verdict: 'adequate' as const,
     addressee: 'ปลัดกระทรวงมหาดไทย',
     rows: (await rowsOfReport(parts.db, id)).map((it) => it.id),
   }

@@ -31,8 +31,11 @@ export const control: Slice = {
   calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./my-work.ts')).tasks),
   monday: later(async () => (await import('./plan/monday.ts')).mondayNews),
-  panels: async (parts, caller, of, lang) =>
-    of.subject === dutySubject ? (await import('./overview.page.ts')).yearPanels(parts, caller, of, lang) : [],
+  async panels(parts, caller, of, lang) {
+    if (of.subject === reportSubject || of.subject === assessmentSubject)
+      return [{view: 'control/_recalled', model: {}}]
+    return of.subject === dutySubject ? (await import('./overview.page.ts')).yearPanels(parts, caller, of, lang) : []
+  },
   live: Object.fromEntries(live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])])),
   papers: {
     [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificatePaper,

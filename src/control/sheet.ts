@@ -1,7 +1,7 @@
 // The forms of the Ministry of Finance as leaves of a paper. Their words are Thai, as on every official paper.
 import {cell, heading, lines, type PaperBlock, shownBlocks} from '../platform/decision/index.ts'
-import type {Drawn} from '../platform/documents/index.ts'
-import {translator} from '../platform/messages/index.ts'
+import type {Drawn, Note} from '../platform/documents/index.ts'
+import {type Translate, translator} from '../platform/messages/index.ts'
 import {formatDay} from '../platform/thai/buddhist-date.ts'
 import type {Day} from '../platform/thai/day.ts'
 import {fiscalYearEnd} from '../platform/thai/fiscal-year.ts'
@@ -13,8 +13,14 @@ export const sheetView = 'control/print'
 /** `form` stands in the upper right corner. `wide`: the page lies on its side. */
 export type Leaf = {form: string | null; head: string[]; to?: string; blocks: PaperBlock[]; wide?: true}
 
-/** Without a day it is a draft. `signature` is JSON; `post` stands under the line while nobody has signed. */
-type Signing = {signature: string | null; on: Day | null; post: string}
+/**
+ * Without a day it is a draft, unless it `isUp` and may be signed with a pen as it stands. `signature` is JSON; `post`
+ * stands under the line while nobody has signed.
+ */
+type Signing = {signature: string | null; on: Day | null; post: string; isUp?: boolean}
+
+/** Stands beside every ปค. form. */
+export const recalled = (t: Translate): Note => ({text: t('control.recalled'), href: null})
 
 export const longDay = (day: Day): string => formatDay(day, 'th', 'long')
 export const shortDay = (day: Day | null): string | null => day && formatDay(day, 'th', 'short')
@@ -28,9 +34,9 @@ export const table = (head: string[], rows: (string | null)[][]): PaperBlock => 
   rows: rows.map((row) => row.map((words) => cell(words || '-'))),
 })
 
-export function sheetOf(title: string, back: string, leaves: Leaf[], {signature, on, post}: Signing): Drawn {
+export function sheetOf(title: string, back: string, leaves: Leaf[], {signature, on, post, isUp}: Signing): Drawn {
   const signed = {
-    draft: on === null,
+    draft: on === null && !isUp,
     signature: on && signature ? (JSON.parse(signature) as string[]) : [`(${' '.repeat(46)})`, post],
     date: on ? longDay(on) : '.'.repeat(32),
   }

@@ -20,6 +20,7 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   const paper = await send(secretary, `${plan}/proposal`)
   t.is((await fill(secretary, `${plan}/risks/new`, risk)).status, 409)
   t.is(await live('risk-plan', 2570), null)
+  t.notRegex((await secretary.client.get(`${plan}/print`)).text, /\(ร่าง\)/, 'it may be signed with a pen')
   await decide(paper, 'approve')
   t.regex((await live('risk-plan', 2570)) ?? '', /เอื้อผู้ขาย","สูง \(3 × 4 = 12\).*ไฟดับ/)
   t.notRegex((await live('corruption-risks', 2570)) ?? 'สมใจ', /ไฟดับ|สมใจ/)

@@ -4,6 +4,7 @@ import {dutyAddress, openDuty} from '../../src/duties/index.ts'
 import {inWork} from '../../src/platform/work.ts'
 import {auditOffice} from '../support/audit-office.ts'
 import {agencyNames, components, controlOffice, fill, pageOf, row, sectionOf} from '../support/control.ts'
+import {onceOf} from '../support/database.ts'
 import {samples} from '../support/files.ts'
 import {audited, past} from '../support/findings.ts'
 import {person} from '../support/people.ts'
@@ -63,6 +64,44 @@ test('the governor is told first that the auditors found the control inadequate'
   await send(chief, `${report}/review/signature`)
   const second = await send(secretary, `${report}/proposal`)
   t.regex((await governor.client.get(second)).text, /ยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค\.1.*หนังสือรับรอง/s)
+})
+
+test('ปค.1 certifies what management found, and says when the auditors signed something worse', async (t) => {
+  const {call, secretary, send, decide, auditor, chief, governor} = await officeOf(t)
+  const {report, reviewed, merge} = await call()
+  const certificate = async () => (await secretary.client.get(`${report}/print/1`)).text
+  await reviewed()
+  await send(auditor, `${report}/review`, {opinion: 'inadequate', observations: 'ไม่มีการแบ่งแยกหน้าที่'})
+  t.notRegex(await certificate(), /ยังไม่เพียงพอ/, 'the draft of ปค.6 is the auditors’ own')
+  await send(chief, `${report}/review/signature`)
+  t.regex(await certificate(), /มีความเพียงพอ.*ผู้ตรวจสอบภายในสอบทานแล้วเห็นว่าการควบคุมภายในยังไม่เพียงพอ/s)
+  await merge({verdict: 'inadequate', conclusion: 'ยังไม่แบ่งแยกหน้าที่'})
+  await send(chief, `${report}/review/signature`)
+  const paper = await send(secretary, `${report}/proposal`)
+  t.notRegex((await governor.client.get(paper)).text, /ต่างจากคำรับรอง|มีความเพียงพอ/)
+  await decide(paper, 'sign')
+  t.regex(await certificate(), /ของหน่วยงานยังไม่เพียงพอตาม.*ยังไม่แบ่งแยกหน้าที่.*\(ผู้ว่า\)/s)
+})
+
+onceOf(test)('the words of an agency that sends late are offered at the next merge', async (t) => {
+  const {call, secretary} = await officeOf(t)
+  const {report, reviewed, second} = await call()
+  await reviewed()
+  await second.write()
+  await second.submit()
+  const {environment} = (await pageOf(secretary, `${report}/merge`)).form.fields
+  t.is(environment.value, `${components.environment}\n${agencyNames[1]}: ${components.environment}`)
+})
+
+onceOf(test)('wherever a form is read, its wording is said to be recalled, but not on the sheet itself', async (t) => {
+  const {call, secretary, send, governor} = await officeOf(t)
+  const {report, reviewed, first, second} = await call()
+  await reviewed()
+  const paper = await send(secretary, `${report}/proposal`)
+  for (const address of [report, paper, first.own, `${second.own}/print`, `${report}/print/1`, `${report}/print/6`]) {
+    const {text} = await governor.client.get(address)
+    t.regex(text.replace(/<main class="sheet".*/s, ''), /ยังไม่ได้ตรวจสอบกับต้นฉบับ/, address)
+  }
 })
 
 test('any change after the review voids it, and saving the same words does not', async (t) => {
@@ -165,6 +204,7 @@ test("last year's rows are evaluated anew and their improvements followed up", a
   t.regex((await head.client.get(`${own}/print`)).text, /ของปีก่อน.*เตือนก่อนครบกำหนด.*แล้วเสร็จ.*เตือนครบทุกราย.*\(หัวหน้า 1\)/s)
   await merge()
   await review()
+  t.deepEqual((await pageOf(secretary, report)).next, [])
   t.regex((await fill(secretary, `${report}/proposal`)).text, /เสนอได้เมื่อสิ้นปีงบประมาณแล้ว/)
 })
 
@@ -194,7 +234,9 @@ test('a signature with a pen is recorded by the front office, and the year of th
   const {call, send, secretary, governor, staff, parts, id} = await officeOf(t)
   const {report, reviewed, state} = await call()
   await reviewed()
+  t.regex((await secretary.client.get(`${report}/print/1`)).text, /\(ร่าง\)/)
   const paper = await send(secretary, `${report}/proposal`)
+  for (const form of [1, 4, 5]) t.notRegex((await secretary.client.get(`${report}/print/${form}`)).text, /\(ร่าง\)/)
   const pen = {outcome: 'sign', signer: governor.accountId, signedOn: '10/12/2569', version: '1'}
   const {client} = await staff('front-office', 'หน้าห้อง')
   await client.upload(`${paper}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: samples.pdf})

@@ -3,6 +3,7 @@ import {readerOf} from '../../audit/index.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {requiredText} from '../../platform/http/fields.ts'
+import {wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {notFound} from '../../platform/refusal.ts'
@@ -10,6 +11,7 @@ import type {DefinePages} from '../../platform/slice.ts'
 import {assessmentAddress, assessmentSubject, components, progresses} from '../control.ts'
 import {showRecord} from '../page.ts'
 import {reportById} from '../report/report.store.ts'
+import {recalled} from '../sheet.ts'
 import {field, finder, passage, radios, stepRoute, valuesOf} from '../step.ts'
 import type {AssessmentTable} from '../tables.ts'
 import * as act from './assessment.actions.ts'
@@ -46,7 +48,8 @@ export const assessmentRoutes: DefinePages = (router, parts) => {
   })
   router.get(`${one}/print`, async (ctx) => {
     const {id, state} = await found('read')(ctx as Ctx)
-    await showIssued(ctx as Ctx, parts, assessmentSheet, id, {drafting: state !== 'submitted'})
+    const since = [recalled(wordsFor(ctx as Ctx))]
+    await showIssued(ctx as Ctx, parts, assessmentSheet, id, {drafting: state !== 'submitted', since})
   })
   stepRoute(router, parts, {
     path: `${one}/components`,

@@ -33,6 +33,7 @@ const forms = {
   plan: {
     title: 'แผนบริหารจัดการความเสี่ยง',
     columns: [...common, ['กำหนดเสร็จ', ({dueOn}) => shortDay(dueOn)]] as Column[],
+    up: 'proposed',
     kept: 'content',
     day: 'approvedOn',
     did: 'อนุมัติแผนครั้งแรก',
@@ -44,6 +45,7 @@ const forms = {
       ['ผลการดำเนินการ', (risk) => stacked(risk.progress && thai(`progress.${risk.progress}`), risk.progressWords)],
       ['ระดับที่เหลืออยู่', (risk) => levelWords(risk.likelihoodAfter, risk.impactAfter)],
     ] as Column[],
+    up: 'reporting',
     kept: 'figures',
     day: 'reportedOn',
     did: 'รับทราบรายงาน',
@@ -79,7 +81,13 @@ const sheet = (which: Which): PaperForm => ({
     const title = titleOf(which, plan)
     const leaf = {form: null, wide: true as const, head: [plan.province, title], blocks: blocksOf(which, risks)}
     const on = isAhead(which, plan, risks) ? null : plan.signedOn
-    return sheetOf(title, planAddress(id), [leaf], {signature: plan.signature, on, post: `ผู้ว่าราชการ${plan.province}`})
+    const signing = {
+      signature: plan.signature,
+      on,
+      post: `ผู้ว่าราชการ${plan.province}`,
+      isUp: plan.state === forms[which].up,
+    }
+    return sheetOf(title, planAddress(id), [leaf], signing)
   },
   unkept: unkeptIn(matters[which], 'riskPlan', forms[which].day),
 })

@@ -13,7 +13,7 @@ import {assessments, assessmentsOf, rowsOfReport} from '../assessment/assessment
 import {matters} from '../control.ts'
 import type {AssessmentTable, ReportTable} from '../tables.ts'
 import {reports, reviewOf, reviews} from './report.store.ts'
-import {isOpen, type Merged, type mergeInput} from './report.ts'
+import {isOpen, type Merged, mergedOf, type mergeInput, verdictOf} from './report.ts'
 
 type Call = {dueOn: Day; agencies: string[]}
 
@@ -89,16 +89,18 @@ export async function toMerge(db: Reader, reportId: string) {
 
 export async function mergeReport(work: Work, id: string, given: z.output<typeof mergeInput>, version: number) {
   const report = await openReport(work, id, version)
-  const {rows: chosen, ...texts} = given
+  const {rows: chosen, verdict: said, ...texts} = given
+  const verdict = said ?? verdictOf(mergedOf(report))
   const {sent, lines, missing} = await toMerge(work.db, id)
   const rows = lines.filter((row) => chosen.includes(row.id))
   if (rows.length < chosen.length) throw invalidField('rows', 'form.choiceUnknown')
   const leftOut = lines.filter((row) => !chosen.includes(row.id))
   const province = (await directoryOn(work.db)).get(report.unitId)?.name ?? ''
   const merged: Merged = {province, rows, leftOut: leftOut.map((row) => row.id), sent: sent.length, missing}
+  if (verdict === 'inadequate') merged.inadequate = true
   const changes = {...texts, content: JSON.stringify(merged)}
   if (report.state !== 'collecting' && !differs(report, changes)) return
-  const after = {rowsMerged: rows.length, ...(leftOut.length > 0 && {leftOut: leftOut.map(({risk}) => risk)})}
+  const after = {verdict, rowsMerged: rows.length, ...(leftOut.length > 0 && {leftOut: leftOut.map(({risk}) => risk)})}
   await reports.change(work, report, {...changes, state: 'merged'}, 'merged', {after})
   await voidReview(work, report)
 }

@@ -3,6 +3,7 @@ import {can} from '../../platform/access/ability.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {daysBetween} from '../../platform/thai/day.ts'
+import {fiscalYearEnd} from '../../platform/thai/fiscal-year.ts'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {isLate} from '../assessment/assessment.ts'
 import {assessmentAddress, eachComponent, reportAddress, reportSubject, reviewSubject} from '../control.ts'
@@ -10,7 +11,7 @@ import {lastDays} from '../my-work.ts'
 import {badgeOf, factsOf, type Section, stepLink, type View} from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
 import {reviewOf} from './report.store.ts'
-import {isOpen, mergedOf} from './report.ts'
+import {isDisputed, isOpen, mergedOf, verdictOf} from './report.ts'
 
 const stepsDone = {collecting: 0, merged: 2, reviewed: 3, proposed: 3, signed: 4, sent: 5}
 
@@ -53,7 +54,8 @@ export async function reportPage(parts: Parts, report: ReportTable, reader: Page
   const [merged, open] = [state === 'collecting' ? null : mergedOf(report), isOpen(report)]
   const short = (day: string | null | undefined) => (day ? formatDay(day, lang, 'short') : null)
   const days = [null, null, review?.state === 'signed' ? review.signedOn : null, signedOn, sentOn]
-  const done = stepsDone[state]
+  const [done, isOver] = [stepsDone[state], reader.today >= fiscalYearEnd(fiscalYear)]
+  const verdict = t(`control.verdict.${verdictOf(merged)}`)
   const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportAddress(id)}/print/${form}`})
   const merge = keeps && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
   const write = isAuditor && open && merged && link('review', 'review')
@@ -70,14 +72,22 @@ export async function reportPage(parts: Parts, report: ReportTable, reader: Page
     })),
     notices: [
       review?.state === 'void' && {tone: 'attention', title: t('control.voided')},
-      state === 'reviewed' && review?.opinion === 'inadequate' && {tone: 'attention', title: t('control.disagrees')},
+      open &&
+        merged &&
+        isDisputed(merged, review) && {
+          tone: 'attention',
+          title: t('control.disagrees'),
+          text: t('control.disagreesHow'),
+        },
+      state === 'reviewed' && !isOver && {tone: 'info', title: t('control.problem.yearNotOver')},
+      state === 'proposed' && {tone: 'info', title: t('control.withPen')},
       merged?.missing.length ? {tone: 'attention', title: t('control.missing'), items: merged.missing} : null,
     ],
     next: [
       state === 'collecting' && merge,
       state === 'merged' && write,
       signs && link('sign', 'review/signature'),
-      keeps && state === 'reviewed' && link('propose', 'proposal'),
+      keeps && state === 'reviewed' && isOver && link('propose', 'proposal'),
       keeps && state === 'signed' && link('send', 'sending'),
     ],
     sections: [
@@ -88,7 +98,7 @@ export async function reportPage(parts: Parts, report: ReportTable, reader: Page
         note: merged
           ? t('control.rowsMerged', {rows: merged.rows.length, left: merged.leftOut.length})
           : t('control.none.merged'),
-        facts: merged ? factsOf({addressee, ...eachComponent((name) => report[name])}, t) : [],
+        facts: merged ? factsOf({addressee, verdict, ...eachComponent((name) => report[name])}, t) : [],
         ways: [
           merged && merge,
           keeps && state === 'sent' && {...link('send', 'sending'), label: t('control.mendSending')},

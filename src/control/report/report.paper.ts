@@ -5,23 +5,26 @@ import {reportAddress, reportSubject, routesTo} from '../control.ts'
 import {formFive, formFour, type Leaf, type Line, longDay, sheetOf, sheetView, yearEnd} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {reportById, reports, reviewOf} from './report.store.ts'
-import {type Merged, mergedOf} from './report.ts'
+import {isDisputed, type Merged, mergedOf} from './report.ts'
 
 export const chiefAuditor = 'หัวหน้าหน่วยงานตรวจสอบภายใน'
 const standard = 'หลักเกณฑ์กระทรวงการคลังว่าด้วยมาตรฐานและหลักเกณฑ์ปฏิบัติการควบคุมภายในสำหรับหน่วยงานของรัฐ พ.ศ. 2561'
 const assurance =
   'โดยมีวัตถุประสงค์เพื่อให้ความมั่นใจอย่างสมเหตุสมผลว่า ภารกิจของหน่วยงานจะบรรลุวัตถุประสงค์ของการควบคุมภายใน ด้านการดำเนินงานที่มีประสิทธิผล ประสิทธิภาพ ด้านการรายงานที่เกี่ยวกับการเงินและไม่ใช่การเงินที่เชื่อถือได้ ทันเวลา และโปร่งใส รวมทั้งด้านการปฏิบัติตามกฎหมาย ระเบียบ และข้อบังคับที่เกี่ยวข้องกับการดำเนินงาน'
 const adequate = `มีความเพียงพอ ปฏิบัติตามอย่างต่อเนื่อง และเป็นไปตาม${standard}`
+const notAdequate = `ยังไม่เพียงพอตาม${standard}`
 const contradicted = 'โดยเห็นว่าการควบคุมภายในยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค.1'
 
 const governorOf = ({province}: Merged) => `ผู้ว่าราชการ${province}`
 
-function formOne({fiscalYear, addressee}: ReportTable, {province, rows, missing}: Merged): Leaf {
+/** Management certifies its own finding, and does not hide that the auditors signed a worse one. */
+function formOne(report: ReportTable, merged: Merged, review: ReviewTable | undefined): Leaf {
+  const [{fiscalYear, addressee, conclusion}, {province, rows, missing, inadequate}] = [report, merged]
   const open = rows.filter(({improvement}) => improvement !== null)
   const listed = (part: number, say: (row: Line) => string) =>
     open.map((row, at) => text(`${part}.${at + 1} ${say(row)}`))
   const remaining = [
-    text('อย่างไรก็ดี มีความเสี่ยงและได้กำหนดปรับปรุงการควบคุมภายในในปีงบประมาณถัดไป สรุปได้ดังนี้'),
+    text(`${inadequate ? 'ในการนี้' : 'อย่างไรก็ดี'} มีความเสี่ยงและได้กำหนดปรับปรุงการควบคุมภายในในปีงบประมาณถัดไป สรุปได้ดังนี้`),
     heading('1. ความเสี่ยงที่มีอยู่ที่ต้องกำหนดปรับปรุงการควบคุมภายใน'),
     ...listed(1, (row) => `${row.remaining} (${row.agency})`),
     heading('2. การปรับปรุงการควบคุมภายใน'),
@@ -35,7 +38,13 @@ function formOne({fiscalYear, addressee}: ReportTable, {province, rows, missing}
       text(
         `${province} ได้ประเมินผลการควบคุมภายในของหน่วยงาน สำหรับปีสิ้นสุดวันที่ ${yearEnd(fiscalYear)} ด้วยวิธีการที่หน่วยงานกำหนด ซึ่งเป็นไปตาม${standard} ${assurance}`,
       ),
-      text(`จากผลการประเมินดังกล่าว ${province} เห็นว่าการควบคุมภายในของหน่วยงาน${adequate}`),
+      text(
+        `จากผลการประเมินดังกล่าว ${province} เห็นว่าการควบคุมภายในของหน่วยงาน${inadequate ? `${notAdequate} โดยมีผลการประเมินโดยรวมดังนี้` : adequate}`,
+      ),
+      ...(inadequate ? lines(conclusion) : []),
+      ...(isDisputed(merged, review)
+        ? [text('ผู้ตรวจสอบภายในสอบทานแล้วเห็นว่าการควบคุมภายในยังไม่เพียงพอ รายละเอียดตามแบบ ปค.6')]
+        : []),
       ...(missing.length > 0 ? [text(`ทั้งนี้ ไม่รวมหน่วยงานที่ยังไม่ได้ส่งผลการประเมิน ได้แก่ ${missing.join(' ')}`)] : []),
       ...(open.length > 0 ? remaining : []),
     ],
@@ -51,7 +60,7 @@ function formSix({fiscalYear}: ReportTable, merged: Merged, {opinion, risksSeen,
   const observed = parts
     .filter(([, words]) => words !== null)
     .flatMap(([title, words], at) => [heading(`${at + 1}. ${title}`), ...lines(words)])
-  const verdict = opinion === 'inadequate' ? `ยังไม่เพียงพอตาม${standard}` : adequate
+  const verdict = opinion === 'inadequate' ? notAdequate : adequate
   const opening = `${opinion === 'inadequate' ? 'โดย' : 'อย่างไรก็ดี '}มีข้อตรวจพบและหรือข้อสังเกตเกี่ยวกับความเสี่ยง การควบคุมภายในและหรือการปรับปรุงการควบคุมภายใน สรุปได้ดังนี้`
   return {
     form: 'แบบ ปค.6',
@@ -83,8 +92,14 @@ const sheet = (form: 1 | 4 | 5): PaperForm => ({
     const report = await reportById(db, id)
     const merged = report && mergedOf(report)
     if (!report || !merged) return null
-    const signing = {signature: report.signature, on: report.signedOn, post: governorOf(merged)}
-    return sheetOf(titleOf(form, report, merged), reportAddress(id), [signedByGovernor[form](report, merged)], signing)
+    const signing = {
+      signature: report.signature,
+      on: report.signedOn,
+      post: governorOf(merged),
+      isUp: report.state === 'proposed',
+    }
+    const leaf = signedByGovernor[form](report, merged, await reviewOf(db, id))
+    return sheetOf(titleOf(form, report, merged), reportAddress(id), [leaf], signing)
   },
   unkept: unkeptIn(`control-form-${form}`, 'controlReport', 'signedOn'),
 })
@@ -121,8 +136,8 @@ export const certificatePaper: PaperKind = {
     const merged = report && mergedOf(report)
     if (!report || !merged || review?.state !== 'signed' || !review.signedOn) return null
     const {sent, missing, province} = merged
-    const differing = review.opinion === 'inadequate' ? ` ${contradicted}` : ''
-    const leaves = [formOne(report, merged), formSix(report, merged, review)]
+    const differing = isDisputed(merged, review) ? ` ${contradicted}` : ''
+    const leaves = [formOne(report, merged, review), formSix(report, merged, review)]
     const annexes = [signedByGovernor[4](report, merged), signedByGovernor[5](report, merged)]
     return {
       unitId: report.unitId,

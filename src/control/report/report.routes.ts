@@ -15,14 +15,24 @@ import {fiscalYearEnd, fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {components, eachComponent, reportAddress, reportSubject, reviewSubject} from '../control.ts'
 import {showRecord} from '../page.ts'
-import {field, finder, keptProvince, passage, proposalFields, stepRoute, valuesOf} from '../step.ts'
+import {recalled, stacked} from '../sheet.ts'
+import {field, finder, keptProvince, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
 import type {ReportTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import * as act from './report.actions.ts'
 import {reportPage} from './report.page.ts'
 import {reportSheets} from './report.paper.ts'
 import {reports, reviewOf} from './report.store.ts'
-import {callChange, callInput, longestMerged, mergedOf, mergeInput, sendingInput} from './report.ts'
+import {
+  callChange,
+  callInput,
+  longestMerged,
+  mergedOf,
+  mergeInput,
+  sendingInput,
+  verdictOf,
+  verdicts,
+} from './report.ts'
 
 const one = reportAddress(':id')
 
@@ -42,23 +52,28 @@ async function callFields(db: Reader, provinceId: string, called: Awaited<Return
   return [field('dueOn', 'date', {label: 'control.field.agenciesDueOn'}), field('agencies', 'checkboxes', {options})]
 }
 
-/** The secretary begins from what the agencies wrote, where that fits into the form. */
-async function mergeForm(db: Reader, report: ReportTable) {
+/** The words of agencies that were not merged before are added to the secretary's, where that fits into the form. */
+async function mergeForm(db: Reader, report: ReportTable, t: Translate) {
   const {sent, lines} = await act.toMerge(db, report.id)
+  const merged = mergedOf(report)
+  const leftOut = merged?.leftOut ?? []
+  const known = new Set([...leftOut, ...(merged?.rows ?? []).map(({id}) => id)])
+  const fresh = sent.filter((it) => !lines.some(({id, assessmentId}) => assessmentId === it.id && known.has(id)))
   const texts = eachComponent((name) => {
-    const all = sent.map((it) => `${it.agency}: ${it[name]}`).join('\n')
-    return report[name] ?? (all.length > longestMerged ? '' : all)
+    const all = stacked(report[name], ...fresh.map((it) => `${it.agency}: ${it[name]}`))
+    return all.length > longestMerged ? report[name] : all
   })
   const options = lines.map((row) => ({value: row.id, label: row.risk, help: `${row.agency} · ${row.process}`}))
-  const leftOut = mergedOf(report)?.leftOut ?? []
   return {
     fields: [
       field('addressee', 'text', {max: 240, help: 'control.help.addressee'}),
       ...components.map((name) => passage(name, {max: longestMerged, rows: 6})),
+      {...radios('verdict', verdicts, t), help: 'control.help.verdict'},
       field('rows', 'checkboxes', {options}),
     ],
     values: {
       ...texts,
+      verdict: verdictOf(merged),
       addressee: report.addressee ?? 'ปลัดกระทรวงมหาดไทย',
       rows: lines.map(({id}) => id).filter((id) => !leftOut.includes(id)),
     },
@@ -101,7 +116,8 @@ export const reportRoutes: DefinePages = (router, parts) => {
     if (!sheet) throw notFound()
     const state = sheet === reportSheets[6] ? (await reviewOf(db, report.id))?.state : null
     if (state === 'draft' && !can(ctx.state.caller.ability, 'read', reviewSubject, report)) throw notFound()
-    const since = state === 'void' ? [{text: wordsFor(ctx)('control.voided'), href: null}] : []
+    const t = wordsFor(ctx)
+    const since = [...(state === 'void' ? [{text: t('control.voided'), href: null}] : []), recalled(t)]
     await showIssued(ctx, parts, sheet, report.id, {drafting: state === 'draft', since})
   })
   stepRoute(router, parts, {
@@ -130,7 +146,7 @@ export const reportRoutes: DefinePages = (router, parts) => {
     form: async (report, t) => ({
       record: recordOf(report, t),
       version: report.version,
-      ...(await mergeForm(db, report)),
+      ...(await mergeForm(db, report, t)),
     }),
     async act(work, {id}, body, version) {
       await act.mergeReport(work, id, readForm(mergeInput, body), version)

@@ -1,7 +1,15 @@
 // The province's report on internal control: called for, merged, reviewed, signed and sent.
 import {z} from 'zod'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
-import {choice, optionalText, requiredText, thaiDate, ticked, wholeNumber} from '../../platform/http/fields.ts'
+import {
+  choice,
+  optionalChoice,
+  optionalText,
+  requiredText,
+  thaiDate,
+  ticked,
+  wholeNumber,
+} from '../../platform/http/fields.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {eachComponent} from '../control.ts'
@@ -12,8 +20,24 @@ import type {ReportTable, ReviewTable} from '../tables.ts'
 export const openStates = ['collecting', 'merged', 'reviewed'] as const
 export const isOpen = ({state}: Pick<ReportTable, 'state'>): boolean => openStates.some((each) => each === state)
 
-/** What was merged, with the names of that day. `leftOut` are ids of rows; `missing` are agencies that had not sent. */
-export type Merged = {province: string; rows: Line[]; leftOut: string[]; sent: number; missing: string[]}
+/** What was merged, with the names of that day. */
+export type Merged = {
+  province: string
+  rows: Line[]
+  /** Ids of rows. */
+  leftOut: string[]
+  sent: number
+  /** Agencies that had not sent. */
+  missing: string[]
+  /** Management's own finding, which ปค.1 certifies. */
+  inadequate?: true
+}
+
+export const verdicts = ['adequate', 'inadequate'] as const
+export const verdictOf = (merged: Merged | null) => (merged?.inadequate ? 'inadequate' : 'adequate')
+
+export const isDisputed = ({inadequate}: Merged, review: ReviewTable | undefined): boolean =>
+  !inadequate && review?.state === 'signed' && review.opinion === 'inadequate'
 
 export const mergedOf = ({content}: Pick<ReportTable, 'content'>): Merged | null => content && JSON.parse(content)
 
@@ -37,6 +61,7 @@ export const callInput = (today: Day) =>
 
 export const mergeInput = z.object({
   ...eachComponent(() => requiredText(longestMerged)),
+  verdict: optionalChoice(verdicts),
   addressee: requiredText(240),
   rows: ticked(),
 })

@@ -71,7 +71,7 @@ type Asked = {
   fill?: Fill
   /** The record is being changed for a further edition, which is shown unless an earlier one is asked for. */
   drafting?: boolean
-  /** What happened since to what the paper is about. */
+  /** Said beside it, also as a draft: above all what happened since to what it is about. */
   since?: Note[]
   /** Where this reader came from, if not from the page of its record. */
   back?: string
@@ -95,7 +95,7 @@ export async function showIssued(
   if (!edition) {
     const drawn = await form.draw(parts, parts.db, subjectId)
     if (!drawn) throw notFound()
-    return showDocument(ctx, parts, form.view, shown(drawn.model))
+    return showDocument(ctx, parts, form.view, shown(drawn.model), since)
   }
   const row = await editionOf(parts.db, form.name, subjectId, edition.edition)
   const model = shown(JSON.parse(row.model))
