@@ -4,7 +4,7 @@ import {provinceFor} from '../duties/index.ts'
 import {type Ability, can} from '../platform/access/ability.ts'
 import type {Reader} from '../platform/db/database.ts'
 import type {Ctx} from '../platform/http/context.ts'
-import type {FieldDefinition, FormValues} from '../platform/http/form.ts'
+import {type FieldDefinition, type FormValues, fieldsIn, optionsOf} from '../platform/http/form.ts'
 import {formPage} from '../platform/http/form-page.ts'
 import {callerOf, formRoute} from '../platform/http/form-route.ts'
 import {type Crumb, show, wordsFor} from '../platform/http/page.ts'
@@ -87,16 +87,13 @@ export const keptProvince =
     return unitId
   }
 
-export const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}) => ({
-  ...{name, kind, label: `control.field.${name}`},
-  ...more,
-})
+export const field = fieldsIn('control')
 
-export const passage = (name: string, more: Partial<FieldDefinition> = {}) =>
+export const passage = (name: string, more: Parameters<typeof field>[2] = {}) =>
   field(name, 'textarea', {max: 2000, rows: 3, ...more})
 
 export const radios = (name: string, values: readonly string[], t: Translate, words = `control.${name}`) =>
-  field(name, 'radios', {options: values.map((value) => ({value, label: t(`${words}.${value}`)}))})
+  field(name, 'radios', {options: optionsOf(values, words, t)})
 
 /** The columns of a row as a form shows them. */
 export const valuesOf = (row: object): FormValues =>

@@ -48,6 +48,3 @@ export const typedPeriod = ({startsOn, endsOn}: Period) => ({
   startsOn: formatDay(startsOn, 'th', 'numeric'),
   endsOn: formatDay(endsOn, 'th', 'numeric'),
 })
-
-export const optionsOf = (values: readonly string[], words: string, t: Translate) =>
-  values.map((value) => ({value, label: t(`${words}.${value}`)}))

@@ -66,7 +66,7 @@ async function mergeForm(db: Reader, report: ReportTable, t: Translate) {
   const options = lines.map((row) => ({value: row.id, label: row.risk, help: `${row.agency} · ${row.process}`}))
   return {
     fields: [
-      field('addressee', 'text', {max: 240, help: 'control.help.addressee'}),
+      field('addressee', 'text', {max: 240, help: true}),
       ...components.map((name) => passage(name, {max: longestMerged, rows: 6})),
       {...radios('verdict', verdicts, t), help: 'control.help.verdict'},
       field('rows', 'checkboxes', {options}),

@@ -1,13 +1,15 @@
 // The consumer sheet, with the four notices and the evidence.
+
 import {z} from 'zod'
 import {keepIssued} from '../../platform/documents/index.ts'
 import {choices, flag, optionalBaht, optionalText, requiredText} from '../../platform/http/fields.ts'
+import {fieldsIn} from '../../platform/http/form.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {notFound} from '../../platform/refusal.ts'
 import {arabicDigits} from '../../platform/thai/digits.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import {isNationalId} from '../../platform/thai/national-id.ts'
-import {dayWithin, fieldsIn, letterField, optionalDayWithin, type Step, typedDay} from '../counter/step.ts'
+import {dayWithin, letterField, optionalDayWithin, type Step, typedDay} from '../counter/step.ts'
 import {isOpen} from '../matter/matter.ts'
 import {disputePapers} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'

@@ -66,21 +66,6 @@ export function stepPage<Case>(step: Step<Case>, it: Case, {words, name, ...plac
   return formPage({...place, ...said}, step.fields(it, t), given, t, step.values(it))
 }
 
-/** Makes the fields whose labels are `<words>.field.<name>`; `help: true` is `<words>.help.<name>`. */
-export const fieldsIn =
-  (words: string) =>
-  (
-    name: string,
-    kind: FieldDefinition['kind'],
-    {help, ...more}: Partial<Omit<FieldDefinition, 'help'>> & {help?: true} = {},
-  ): FieldDefinition => ({
-    name,
-    kind,
-    label: `${words}.field.${name}`,
-    ...(help && {help: `${words}.help.${name}`}),
-    ...more,
-  })
-
 export const optionsOf = (values: readonly string[], words: string, t: Translate) =>
   values.map((value) => ({value, label: t(`${words}.${value}`)}))
 

@@ -1,20 +1,13 @@
 // What follows the counter. No step can ask for a paper that the first note did not name.
+
 import {z} from 'zod'
 import {keepIssued} from '../../platform/documents/index.ts'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {choice, choices, optionalText, requiredText} from '../../platform/http/fields.ts'
+import {fieldsIn} from '../../platform/http/form.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {addDays} from '../../platform/thai/day.ts'
-import {
-  dayWithin,
-  fieldsIn,
-  letterField,
-  optionalDayWithin,
-  optionsOf,
-  type Step,
-  type Steps,
-  typedDay,
-} from '../counter/step.ts'
+import {dayWithin, letterField, optionalDayWithin, optionsOf, type Step, type Steps, typedDay} from '../counter/step.ts'
 import {requestPapers} from './permission.papers.ts'
 import {delays, requests} from './permission.store.ts'
 import {type Case, isLate, listIn} from './permission.ts'

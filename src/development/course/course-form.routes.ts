@@ -1,6 +1,6 @@
 import {can, canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import type {FieldDefinition, FormValues} from '../../platform/http/form.ts'
+import {type FieldDefinition, type FormValues, fieldsIn, optionsOf} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import {actionRoute, callerOf, changing, formRoute} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -10,7 +10,7 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {inWork, type Work} from '../../platform/work.ts'
-import {type Body, optionsOf, typedPeriod, yearAsked, yearCrumbs} from '../asked.ts'
+import {type Body, typedPeriod, yearAsked, yearCrumbs} from '../asked.ts'
 import {needsOf, type Year} from '../year/year.store.ts'
 import {yearAddress} from '../year/year.ts'
 import * as act from './course.actions.ts'
@@ -27,32 +27,27 @@ export async function openCourse(ctx: Ctx, {db}: Parts): Promise<it.Course> {
 
 type Shown = {fields: FieldDefinition[]; values?: FormValues}
 
-const of = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
-  name,
-  kind,
-  label: `course.field.${name}`,
-  ...more,
-})
+const of = fieldsIn('course')
 const line = (name: string, more = {}) => of(name, 'text', {max: 240, optional: true, ...more})
-const reason = of('reason', 'textarea', {max: 2000, rows: 2})
+const reason = (more = {}) => of('reason', 'textarea', {max: 2000, rows: 2, ...more})
 
 async function courseFields(year: Year, ctx: Ctx, {db, clock}: Parts): Promise<FieldDefinition[]> {
   const t = wordsFor(ctx)
   const {all} = await needsOf(db, ctx.state.caller.ability, year, clock.today())
   return [
     line('title', {optional: false}),
-    line('need', {help: 'course.help.need', suggestions: all.slice(0, 40).map(({need}) => need)}),
+    line('need', {help: true, suggestions: all.slice(0, 40).map(({need}) => need)}),
     of('provider', 'radios', {options: optionsOf(it.providers, 'course.provider', t)}),
-    line('organiser', {help: 'course.help.organiser'}),
-    line('letter', {help: 'course.help.letter'}),
+    line('organiser', {help: true}),
+    line('letter', {help: true}),
     of('trainingKind', 'radios', {options: optionsOf(it.trainingKinds, 'trail.value.trainingKind', t)}),
     of('startsOn', 'date'),
     of('endsOn', 'date'),
     of('hours', 'number', {width: 'short'}),
     line('venue'),
-    line('audience', {help: 'course.help.audience'}),
+    line('audience', {help: true}),
     of('places', 'number', {width: 'short'}),
-    of('budget', 'money', {help: 'course.help.budget'}),
+    of('budget', 'money', {help: true}),
     line('funds'),
   ]
 }
@@ -69,7 +64,7 @@ async function namingShown(course: it.Course, ctx: Ctx, {db}: Parts): Promise<Sh
     .filter((official) => can(ability, 'name', it.participantSubject, official))
     .map((official) => ({value: official.id, label: fullName(official), help: official.unitName}))
   const optional = options.length > 0
-  const names = of('names', 'textarea', {help: 'course.help.names', max: longestList, rows: 8, optional})
+  const names = of('names', 'textarea', {help: true, max: longestList, rows: 8, optional})
   return {fields: optional ? [of('planned', 'checkboxes', {options, optional}), names] : [names]}
 }
 
@@ -90,11 +85,7 @@ async function resultsShown(course: it.Course, ctx: Ctx, {db}: Parts): Promise<S
     [act.certificateField(person), person.certificate],
   ])
   return {
-    fields: [
-      of('cost', 'money'),
-      ...own,
-      ...(isFirst ? [] : [{...reason, optional: true, help: 'course.help.reason'}]),
-    ],
+    fields: [of('cost', 'money'), ...own, ...(isFirst ? [] : [reason({optional: true, help: true})])],
     values: {...Object.fromEntries(typed), cost: course.cost === null ? '' : formatBaht(course.cost)},
   }
 }
@@ -106,7 +97,7 @@ type Form = {
 
 const forms: Record<string, Form> = {
   edit: {shown: editShown, act: act.correctCourse},
-  cancellation: {shown: async () => ({fields: [reason]}), act: act.cancelCourse},
+  cancellation: {shown: async () => ({fields: [reason()]}), act: act.cancelCourse},
   participants: {shown: namingShown, act: namePeople},
   results: {shown: resultsShown, act: act.recordResults},
 }

@@ -1,6 +1,6 @@
 // The rows of a year's list in words, the form of each view, and the table by which it was made.
 import {decorationNames, officialAddress} from '../../personnel/index.ts'
-import type {FieldDefinition} from '../../platform/http/form.ts'
+import {type FieldDefinition, fieldsIn, optionsOf} from '../../platform/http/form.ts'
 import type {Lang, Translate} from '../../platform/messages/index.ts'
 import type {Listed, View} from './list.ts'
 import {citation, highestOf, type Terms} from './reach.ts'
@@ -28,32 +28,23 @@ export function listedRow(row: Listed, unit: string, t: Translate) {
   return {id: row.id, name, href: officialAddress(id), under: unit, cells: [...cells, notesOf(row, t).join(' · ')]}
 }
 
-const field = (name: string, more: Pick<FieldDefinition, 'kind'> & Partial<FieldDefinition>): FieldDefinition => ({
-  name,
-  label: `decoration.field.${name}`,
-  ...more,
-})
+const field = fieldsIn('decoration')
 
 export function fieldsOf(view: View, t: Translate): FieldDefinition[] {
   const orDropped = (...onward: FieldDefinition[]) => [
-    field('step', {
-      kind: 'radios',
-      options: [view, 'drop'].map((value) => ({value, label: t(`decoration.step.${value}`)})),
+    field('step', 'radios', {
+      options: optionsOf([view, 'drop'], 'decoration.step', t),
     }),
     ...onward,
-    field('whyDropped', {kind: 'text', max: 1000, optional: true, help: 'decoration.help.whyDropped'}),
+    field('whyDropped', 'text', {max: 1000, optional: true, help: true}),
   ]
   if (view === 'proposed')
-    return orDropped(field('letter', {kind: 'text', max: 100, width: 'medium'}), field('sentOn', {kind: 'date'}))
-  if (view === 'sent')
-    return orDropped(
-      field('gazette', {kind: 'text', max: 200, help: 'decoration.help.gazette'}),
-      field('grantedOn', {kind: 'date'}),
-    )
+    return orDropped(field('letter', 'text', {max: 100, width: 'medium'}), field('sentOn', 'date'))
+  if (view === 'sent') return orDropped(field('gazette', 'text', {max: 200, help: true}), field('grantedOn', 'date'))
   if (view !== 'not') return []
   return [
-    field('decoration', {kind: 'select', options: decorationNames.map((value) => ({value, label: value}))}),
-    field('ground', {kind: 'textarea', max: 1000, help: 'decoration.help.ground'}),
+    field('decoration', 'select', {options: decorationNames.map((value) => ({value, label: value}))}),
+    field('ground', 'textarea', {max: 1000, help: true}),
   ]
 }
 

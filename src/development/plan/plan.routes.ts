@@ -1,7 +1,7 @@
 import {can} from '../../platform/access/ability.ts'
 import {showDocument} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import type {FieldDefinition, FormValues} from '../../platform/http/form.ts'
+import {type FieldDefinition, type FormValues, fieldsIn, optionsOf} from '../../platform/http/form.ts'
 import {confirmButton, formPage} from '../../platform/http/form-page.ts'
 import {actionRoute, callerOf, changing, formRoute} from '../../platform/http/form-route.ts'
 import {listPage} from '../../platform/http/list-page.ts'
@@ -13,7 +13,7 @@ import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork, type Work} from '../../platform/work.ts'
-import {optionsOf, typedPeriod, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
+import {typedPeriod, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
 import {officialsOf} from '../names.store.ts'
 import {yearAddress} from '../year/year.ts'
 import * as act from './plan.actions.ts'
@@ -37,14 +37,9 @@ const readingOf = (ctx: Ctx, {clock}: Parts): Reading => ({
 const one = it.planAddress(':id')
 const change = changing(openPlan, it.planAddress, 'individualPlan.said.')
 
-const of = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
-  name,
-  kind,
-  label: `individualPlan.field.${name}`,
-  ...more,
-})
+const of = fieldsIn('individualPlan')
 const words = (name: keyof typeof act.longest, rows: number) =>
-  of(name, 'textarea', {max: act.longest[name], rows, help: `individualPlan.help.${name}`})
+  of(name, 'textarea', {max: act.longest[name], rows, help: true})
 
 type Form = {
   path: string
@@ -79,7 +74,7 @@ const forms: Record<string, Form> = {
     may: 'write',
     shown(plan, activity, {ability, t}) {
       const found = can(ability, 'settle', it.planSubject, plan) ? it.findings : ['running']
-      const hours = of('hours', 'number', {optional: true, width: 'short', help: 'individualPlan.help.hours'})
+      const hours = of('hours', 'number', {optional: true, width: 'short', help: true})
       return {
         fields: [
           of('progress', 'radios', {options: optionsOf(found, 'individualPlan.progress', t)}),

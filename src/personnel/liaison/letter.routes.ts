@@ -1,7 +1,7 @@
 import {can, canSome} from '../../platform/access/ability.ts'
 import {acceptedFiles, filesFor, uploadsOf} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import type {FieldDefinition} from '../../platform/http/form.ts'
+import {fieldsIn} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {listPage} from '../../platform/http/list-page.ts'
@@ -19,26 +19,22 @@ import {answerInput, answerLetter, keepLetter, letterInput} from './letter.actio
 import {letterAddress, letters, lettersAddress, liaisonCrumb, sectionPlace} from './liaison.ts'
 import type {Letter} from './tables.ts'
 
-const field = (name: string, more: Pick<FieldDefinition, 'kind'> & Partial<FieldDefinition>): FieldDefinition => ({
-  name,
-  label: `commissionLetter.field.${name}`,
-  ...more,
-})
-const files = field('files', {kind: 'file', optional: true, multiple: true, accept: acceptedFiles()})
+const field = fieldsIn('commissionLetter')
+const files = field('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()})
 const ofLetter = [
-  field('number', {kind: 'text', max: 100, width: 'medium', help: 'commissionLetter.help.number'}),
-  field('title', {kind: 'text', max: 240}),
-  field('datedOn', {kind: 'date'}),
-  field('dueOn', {kind: 'date', optional: true, help: 'commissionLetter.help.dueOn'}),
+  field('number', 'text', {max: 100, width: 'medium', help: true}),
+  field('title', 'text', {max: 240}),
+  field('datedOn', 'date'),
+  field('dueOn', 'date', {optional: true, help: true}),
   files,
 ]
 const fields = {
   new: ofLetter,
   change: ofLetter,
   answer: [
-    field('answeredOn', {kind: 'date'}),
-    field('answerer', {kind: 'text', max: 200}),
-    field('answer', {kind: 'textarea', max: 2000, help: 'commissionLetter.help.answer'}),
+    field('answeredOn', 'date'),
+    field('answerer', 'text', {max: 200}),
+    field('answer', 'textarea', {max: 2000, help: true}),
     files,
   ],
 }

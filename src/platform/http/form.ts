@@ -49,6 +49,25 @@ export type FieldDefinition = {
   fills?: Readonly<Record<string, Record<string, string>>>
 }
 
+/** Makes the fields whose labels are `<words>.field.<name>`; `help: true` is `<words>.help.<name>`. */
+export const fieldsIn =
+  (words: string) =>
+  (
+    name: string,
+    kind: FieldDefinition['kind'],
+    {help, ...more}: Partial<Omit<FieldDefinition, 'help'>> & {help?: true} = {},
+  ): FieldDefinition => ({
+    name,
+    kind,
+    label: `${words}.field.${name}`,
+    ...(help && {help: `${words}.help.${name}`}),
+    ...more,
+  })
+
+/** Choices whose labels are `<words>.<value>`. */
+export const optionsOf = (values: readonly string[], words: string, t: Translate): Option[] =>
+  values.map((value) => ({value, label: t(`${words}.${value}`)}))
+
 /**
  * `submission` is a new one-time id. `version` is the version of the row that the person saw; absent for a new record.
  */
@@ -76,7 +95,7 @@ function helpOf(field: FieldDefinition, t: Translate): string | null {
   return field.kind === 'date' ? t('form.dateHelp') : null
 }
 
-function optionsOf(field: FieldDefinition, chosen: readonly string[]) {
+function shownOptions(field: FieldDefinition, chosen: readonly string[]) {
   return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
     id: `${idOf(field.name)}-${index}`,
     value,
@@ -124,7 +143,7 @@ function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: 
     optional: field.optional ?? false,
     value: chosen[0] ?? '',
     checked: chosen.length > 0 && chosen[0] !== 'no' && chosen[0] !== '',
-    options: optionsOf(field, chosen),
+    options: shownOptions(field, chosen),
     searchable: (field.options?.length ?? 0) > manyOptions,
     blank: blankOf(field, t),
     max: field.max ?? null,
