@@ -39,9 +39,9 @@ export async function liaisonDemo(parts: Parts, caller: Caller): Promise<void> {
     const older = (await ordersToKey(work.db, work.ability)).slice(0, -3).map((order) => order.id)
     if (older.length > 0) await keyOrders(work, {ids: older})
     const letter = (number: string, title: string, days: number) =>
-      keepLetter(work, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30), version: 0})
+      keepLetter(work, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30)})
     const answered = await letter('ตัวอย่าง ว 21', 'การสำรวจข้อมูลกำลังคนของจังหวัด', 200)
-    const answer = {answeredOn: ago(180), answerer: work.actor.name, answer: 'ส่งแบบสำรวจทางระบบแล้ว', version: 1}
+    const answer = {answeredOn: ago(180), answerer: work.actor.name, answer: 'ส่งแบบสำรวจทางระบบแล้ว', version: '1'}
     await answerLetter(work, answered, answer)
     await letter('ตัวอย่าง ว 2', 'การเสนอชื่อผู้เข้ารับการฝึกอบรม', 12)
   })

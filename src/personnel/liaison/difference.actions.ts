@@ -86,7 +86,10 @@ function problemsOf({name, about}: Difference, {problems, told}: Refusal): Probl
   const all = (problems.length > 0 ? problems : [{field: '', message: told}]).map(({field, message}) => {
     const isNamed = field === 'nationalId' || toldFields.some((each) => each === field)
     const key = isNamed ? 'comparison.problem.ofField' : 'comparison.problem.ofPerson'
-    return {field: '', message: {key, values: {...message.values, who: name, what: field, problem: message.key}}}
+    // there is no field here that could be filled in
+    const isLacking = ['form.required', 'form.choiceRequired'].includes(message.key) && isNamed
+    const problem = isLacking ? 'comparison.problem.notInFile' : message.key
+    return {field: '', message: {key, values: {...message.values, who: name, what: field, problem}}}
   })
   return about === 'onlyThere'
     ? [...all, {field: '', message: {key: 'comparison.problem.addByHand', values: {name}}}]

@@ -1,59 +1,68 @@
 import {z} from 'zod'
 import {attachAll} from '../../platform/files/index.ts'
+import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import type {Upload} from '../../platform/http/context.ts'
 import {optionalThaiDate, requiredText, thaiDate} from '../../platform/http/fields.ts'
-import {forbidden, invalid, type Problem} from '../../platform/refusal.ts'
+import {readForm} from '../../platform/http/read-form.ts'
+import {forbidden} from '../../platform/refusal.ts'
+import type {Day} from '../../platform/thai/day.ts'
 import {numberKey} from '../../platform/thai/digits.ts'
 import type {Work} from '../../platform/work.ts'
+import type {Body} from '../official/change/index.ts'
 import {version} from '../order/order.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {keptUnits} from '../workbook/office.ts'
 import {letters} from './liaison.ts'
 import type {Letter} from './tables.ts'
 
-export const letterInput = z.object({
-  number: requiredText(100),
-  title: requiredText(240),
-  datedOn: thaiDate(),
-  dueOn: optionalThaiDate(),
-  version,
-})
+const wrong = (is: boolean, field: string, why: string) =>
+  is ? [problemAt(field, `commissionLetter.problem.${why}`)] : []
 
-export const answerInput = z.object({
-  answeredOn: thaiDate(),
-  answerer: requiredText(200),
-  answer: requiredText(2000),
-  version,
-})
+const isAfter = (day?: Day | null, other?: Day | null): boolean => Boolean(day && other && day > other)
 
-function refuse(...checks: [wrong: boolean, field: string, why: string][]): void {
-  const problems: Problem[] = checks.flatMap(([wrong, field, why]) =>
-    wrong ? {field, message: {key: `commissionLetter.problem.${why}`}} : [],
+const letterInput = (row: Letter | null, others: Letter[], today: Day) =>
+  alsoBetween(
+    z.object({number: requiredText(100), title: requiredText(240), datedOn: thaiDate(), dueOn: optionalThaiDate()}),
+    ({number = '', datedOn, dueOn}) => [
+      ...wrong(
+        others.some((it) => it.datedOn === datedOn && numberKey(it.number) === numberKey(number)),
+        'number',
+        'there',
+      ),
+      ...wrong(isAfter(datedOn, today), 'datedOn', 'notYet'),
+      ...wrong(isAfter(datedOn, row?.answeredOn), 'datedOn', 'afterAnswer'),
+      ...wrong(isAfter(datedOn, dueOn), 'dueOn', 'beforeLetter'),
+    ],
   )
-  if (problems.length > 0) throw invalid(problems)
-}
+
+const answerInput = ({datedOn}: Letter, today: Day) =>
+  alsoBetween(
+    z.object({answeredOn: thaiDate(), answerer: requiredText(200), answer: requiredText(2000)}),
+    ({answeredOn}) => [
+      ...wrong(isAfter(answeredOn, today), 'answeredOn', 'notYet'),
+      ...wrong(isAfter(datedOn, answeredOn), 'answeredOn', 'beforeLetter'),
+    ],
+  )
 
 /** Without `id` it is a new one. @returns its id @throws Refusal not-found, forbidden, conflict, invalid */
 export async function keepLetter(
   work: Work,
   id: string | null,
-  {version, ...given}: z.output<typeof letterInput>,
+  body: Body,
   uploads: readonly Upload[] = [],
 ): Promise<string> {
-  const row = id === null ? null : await letters.held(work, id, 'keep', version)
+  const row = id === null ? null : await letters.held(work, id, 'keep', version.parse(body.version))
   const [kept] = keptUnits(work.actor)
   if (!kept) throw forbidden()
   const unitId = row?.unitId ?? (await provinceOfUnit(work.db, kept))
   // of two who enter one letter, the second has to find the first
   await lockProvince(work.db, unitId)
-  const ofDay = letters.all(work.db, work.ability).where((where) => where.and({unitId, datedOn: given.datedOn}))
-  const isSame = (other: Letter) => other.id !== id && numberKey(other.number) === numberKey(given.number)
-  refuse(
-    [(await ofDay.execute()).some(isSame), 'number', 'there'],
-    [given.datedOn > work.today, 'datedOn', 'notYet'],
-    [given.datedOn > (row?.answeredOn ?? given.datedOn), 'datedOn', 'afterAnswer'],
-    [given.dueOn !== null && given.dueOn < given.datedOn, 'dueOn', 'beforeLetter'],
-  )
+  const others = await letters
+    .all(work.db, work.ability)
+    .where('unitId', '=', unitId)
+    .where('id', '!=', id ?? '')
+    .execute()
+  const given = readForm(letterInput(row, others, work.today), body)
   if (row) await letters.change(work, row, given)
   const subjectId = row?.id ?? (await letters.add(work, 'keep', {...given, unitId}))
   await attachAll(work, uploads, {subject: 'CommissionLetter', subjectId, unitId})
@@ -64,15 +73,11 @@ export async function keepLetter(
 export async function answerLetter(
   work: Work,
   id: string,
-  {version, ...given}: z.output<typeof answerInput>,
+  body: Body,
   uploads: readonly Upload[] = [],
 ): Promise<string> {
-  const row = await letters.held(work, id, 'keep', version)
-  refuse(
-    [given.answeredOn > work.today, 'answeredOn', 'notYet'],
-    [given.answeredOn < row.datedOn, 'answeredOn', 'beforeLetter'],
-  )
-  await letters.change(work, row, given, 'answered')
+  const row = await letters.held(work, id, 'keep', version.parse(body.version))
+  await letters.change(work, row, readForm(answerInput(row, work.today), body), 'answered')
   await attachAll(work, uploads, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
   return id
 }

@@ -6,7 +6,6 @@ import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {listPage} from '../../platform/http/list-page.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
-import {readForm} from '../../platform/http/read-form.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
@@ -15,7 +14,7 @@ import type {Day} from '../../platform/thai/day.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork, type Work} from '../../platform/work.ts'
 import {byWhom} from './difference.page.ts'
-import {answerInput, answerLetter, keepLetter, letterInput} from './letter.actions.ts'
+import {answerLetter, keepLetter} from './letter.actions.ts'
 import {letterAddress, letters, lettersAddress, liaisonCrumb, sectionPlace} from './liaison.ts'
 import type {Letter} from './tables.ts'
 
@@ -53,12 +52,8 @@ export function letterRoutes(router: Routes, parts: Parts): void {
       }),
     })
   for (const step of ['new', 'change'] as const)
-    form(step, (work, {params, state}) =>
-      keepLetter(work, params.id ?? null, readForm(letterInput, state.body), uploadsOf(state.uploads)),
-    )
-  form('answer', (work, {params, state}) =>
-    answerLetter(work, String(params.id), readForm(answerInput, state.body), uploadsOf(state.uploads)),
-  )
+    form(step, (work, {params, state}) => keepLetter(work, params.id ?? null, state.body, uploadsOf(state.uploads)))
+  form('answer', (work, {params, state}) => answerLetter(work, String(params.id), state.body, uploadsOf(state.uploads)))
   router.get(letterAddress(':id'), (ctx) => showOne(ctx as Ctx, parts))
 }
 
@@ -123,7 +118,7 @@ async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
     title: row.title,
     crumbs: [...above(t), {label: row.number, href: null}],
     state: stateOf(row, parts.clock.today(), t),
-    answer: to('answer'),
+    answer: {...to('answer'), ...(row.answeredOn && {label: t('commissionLetter.mendAnswer')})},
     menu: can(caller.ability, 'keep', 'CommissionLetter', row) ? [{...to('change'), icon: 'pencil'}] : [],
     facts: (['number', 'datedOn', 'dueOn', ...answered] as const).map(fact),
     files: await filesFor(parts, 'CommissionLetter', row.id, t),

@@ -127,7 +127,7 @@ test('nothing is corrected while one of the ticked files refuses it, or has chan
   const {status, text} = await decide(at, {right: 'theirs'})
   t.is(status, 422)
   t.regex(text, /ใจดี: ทะเบียนเปลี่ยนไปหลังการเทียบ/)
-  t.regex(text, /เลขที่ตำแหน่ง: [^$]+เพิ่มจากไฟล์นี้ไม่ได้/)
+  t.regex(text, /เลขที่ตำแหน่ง: ต้องมีข้อมูลนี้ แต่ไม่มีในไฟล์[^$]+เพิ่มจากไฟล์นี้ไม่ได้/)
   t.is((await file())?.surname, official.surname)
 })
 

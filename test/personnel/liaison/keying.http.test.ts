@@ -36,7 +36,7 @@ test('an order that took effect waits to be keyed, and again when it is correcte
 test('a letter stands in the work of HR until somebody has answered it', async (t) => {
   const {hr, as, page, send} = await hrDesk(t)
   const letter = {number: 'ว 2', title: 'สำรวจกำลังคน', datedOn: '5/1/2570'}
-  t.is((await send(`${letters}/new`, {...letter, dueOn: '4/1/2570'})).status, 422)
+  t.regex((await send(`${letters}/new`, {...letter, title: '', dueOn: '4/1/2570'})).text, /#f-title.*#f-dueOn/s)
   const at = (await send(`${letters}/new`, {...letter, dueOn: '14/1/2570'})).location ?? ''
   t.regex((await send(`${letters}/new`, letter)).text, /ลงรับไว้แล้ว/)
   t.is((await send(`${at}/change`, {...letter, dueOn: '13/1/2570', version: '1'})).status, 303)
