@@ -68,15 +68,18 @@ test('a proposal goes from the list to the gazette, which writes the entry in th
   const {hr, page, official} = await hrDesk(t)
   const ids = `${official.id}-order`
   t.regex((await hr.get(list('reach'))).text, /ยังไม่ได้ตรวจสอบกับตัวบท.*ทวีติยาภรณ์มงกุฎไทย/s)
+  async function exported(view: string) {
+    const file = await fetch(hr.url + list(view).replace('?', '/export.xlsx?'), {headers: {cookie: hr.cookie ?? ''}})
+    return JSON.stringify(await cleanTable(new Uint8Array(await file.arrayBuffer())))
+  }
+  t.regex(await exported('reach'), /ยังไม่ได้ตรวจสอบกับตัวบท/)
   t.is((await hr.post(list('reach'), {all: 'yes', total: '1'})).status, 303)
   t.is((await hr.post(list('reach'), {ids})).status, 409)
   t.is((await hr.post(list('proposed'), {ids, letter: 'มห 1', sentOn: '16/1/2570'})).status, 422)
   t.is((await hr.post(list('proposed'), {ids, letter: 'มห 1', sentOn: '5/1/2570'})).status, 303)
-  const exported = await fetch(hr.url + list('sent').replace('?', '/export.xlsx?'), {
-    headers: {cookie: hr.cookie ?? ''},
-  })
-  t.regex(String((await cleanTable(new Uint8Array(await exported.arrayBuffer()))).rows), /สมชาย.*ท\.ม\..*มห 1/)
-  t.is((await hr.post(list('sent'), {ids, gazette: 'เล่ม 1', grantedOn: '28/7/2569'})).status, 422)
+  t.regex(await exported('sent'), /สมชาย.*ท\.ม\..*มห 1/)
+  for (const grantedOn of ['28/7/2569', '4/1/2570'])
+    t.is((await hr.post(list('sent'), {ids, gazette: 'เล่ม 1', grantedOn})).status, 422)
   t.is((await hr.post(list('sent'), {ids, gazette: 'เล่ม 1', grantedOn: '10/1/2570'})).status, 303)
   t.regex((await hr.get(`/personnel/officials/${official.id}/entries/decoration`)).text, /ทวีติยาภรณ์มงกุฎไทย.*เล่ม 1/s)
   t.regex((await page(list('not', 2571))).items[0].cells[3].text, /ได้รับเมื่อปี 2570/)

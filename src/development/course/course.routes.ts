@@ -57,10 +57,16 @@ async function showCourse(ctx: Ctx, parts: Parts): Promise<void> {
   const isOpen = stands && !closed
   const free = Math.max(0, course.places - all.filter(takesPlace).length)
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
-  const way = (name: string, icon: string, may: boolean) =>
-    may ? [{label: t(`course.way.${name}`), href: `${address}/${name}`, icon}] : []
+  const isJudged = course.state === 'held' && all.every(({result}) => result !== 'named')
+  const way = (name: string, icon: string, may: boolean, words = name) =>
+    may ? [{label: t(`course.way.${words}`), href: `${address}/${name}`, icon}] : []
   const [next = null, ...more] = [
-    ...way('results', 'check', keeps && stands && course.endsOn <= today && all.length > 0),
+    ...way(
+      'results',
+      'check',
+      keeps && stands && course.endsOn <= today && all.length > 0,
+      isJudged ? 'mendResults' : 'results',
+    ),
     ...way('participants', 'plus', isOpen && free > 0 && canSome(ability, 'name', participantSubject)),
     ...way('edit', 'pencil', keeps && isOpen),
     ...way('cancellation', 'close', keeps && isOpen && course.state === 'planned'),

@@ -56,7 +56,7 @@ export async function namePeople(work: Work, id: string, body: Body): Promise<vo
   const form = z.object({planned: choices([...offered, ...named]), names: optionalText(longestList)})
   const {planned, names} = readForm(form, body)
   const all = new Set([...planned, ...(await officialsIn(work, course, names ?? ''))])
-  if (all.size === 0) throw invalidField('names', 'form.required')
+  if (all.size === 0) throw invalidField('names', offered.length > 0 ? 'course.problem.nobody' : 'form.required')
   const added = [...all].filter((each) => !named.includes(each))
   const free = Math.max(0, course.places - there.filter(takesPlace).length)
   if (added.length > free) throw invalidField('names', 'course.problem.full', {free, count: added.length})

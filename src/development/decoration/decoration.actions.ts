@@ -5,7 +5,7 @@ import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {choice, requiredText, thaiDate} from '../../platform/http/fields.ts'
 import {nothingElse, readTicks, tickedAmong} from '../../platform/http/tick-page.ts'
-import {forbidden, invalid, notFound} from '../../platform/refusal.ts'
+import {forbidden, invalid, invalidField, notFound} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Caller, Work} from '../../platform/work.ts'
 import {type Proposal, proposals} from './decoration.ts'
@@ -90,6 +90,11 @@ async function change(work: Work, rows: Listed[], given: Partial<Proposal>, stat
 
 /** The gazette writes the entry in each file, unless somebody has typed it there already. */
 async function announce(work: Work, rows: Listed[], given: {gazette: string; grantedOn: Day}): Promise<void> {
+  const early = rows.find(({proposal}) => (proposal?.sentOn ?? '') > given.grantedOn)
+  if (early) {
+    const values = {name: early.career.name, day: early.proposal?.sentOn ?? ''}
+    throw invalidField('grantedOn', 'decoration.problem.beforeSent', values)
+  }
   await change(work, rows, given, 'announced')
   const granted = rows
     .filter(({career, decoration}) => !career.decorations.some(({name}) => usualName(name) === decoration))

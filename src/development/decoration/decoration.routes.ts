@@ -98,7 +98,7 @@ const exported = {type: 'development.decoration.exported', subject: 'Unit'}
 
 async function sendList(ctx: Ctx, parts: Parts): Promise<void> {
   const {year, view, unit, today, within, unitOf} = await askedOf(ctx, parts)
-  const [{caller}, t] = [ctx.state, wordsFor(ctx)]
+  const [{caller, lang}, t, isByTable] = [ctx.state, wordsFor(ctx), view === 'reach' || view === 'not']
   const listed = (await listOf(parts.db, caller.ability, year, today)).filter((row) => row.view === view && within(row))
   async function* rows() {
     for (const row of listed) {
@@ -111,7 +111,7 @@ async function sendList(ctx: Ctx, parts: Parts): Promise<void> {
     name: `${t('decoration.titleOf', {year})} ${t(`decoration.state.${view}`)}`,
     sheet: t(`decoration.state.${view}`),
     headings: [...heads, ...['unitId', 'personnelType', 'enteredOn'].map((each) => `official.field.${each}`)].map(
-      (key) => t(key),
+      (key) => (key === heads.at(-1) && isByTable ? `${t(key)} (${certaintyOf(lang, t).title})` : t(key)),
     ),
     widths: [30, 40, 40, 32, 70, 45, 18, 14],
     wrap: true,
