@@ -16,6 +16,7 @@ import {
   reviewSubject,
 } from './control.ts'
 import {plans} from './plan/plan.store.ts'
+import {hasBegun} from './plan/plan.ts'
 import {reports} from './report/report.store.ts'
 import {daysToSend} from './report/report.ts'
 
@@ -58,13 +59,14 @@ async function ofReports(parts: Parts, {ability}: Caller): Promise<Task[]> {
     .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportAddress(id), lastDay(fiscalYear)))
 }
 
-async function ofPlans({db}: Parts, {ability}: Caller): Promise<Task[]> {
+async function ofPlans({db, clock}: Parts, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'keep', planSubject)) return []
   const found = await plans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
-  return found.flatMap(({id, state, fiscalYear, approvedOn, reportedOn}) => {
+  return found.flatMap((plan) => {
+    const {id, state, fiscalYear, approvedOn, reportedOn} = plan
     const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planAddress(id), dueOn)]
     if (state === 'draft') return about('plan', approvedOn ? null : fiscalYearStart(fiscalYear))
-    return reportedOn ? [] : about('results', fiscalYearEnd(fiscalYear))
+    return reportedOn || !hasBegun(plan, clock.today()) ? [] : about('results', fiscalYearEnd(fiscalYear))
   })
 }
 

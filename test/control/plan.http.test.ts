@@ -49,4 +49,6 @@ test('a risk plan is approved, reported on and revised, and only what the govern
     ['สูง (3 × 4 = 12)', 'ต่ำ (1 × 4 = 4)', 'ต่ำ (1 × 4 = 4)'],
   )
   t.regex(JSON.stringify(entries), /30 มิ.ย. 2571/)
+  await decide(await send(secretary, `${next}/proposal`), 'approve')
+  t.is((await fill(secretary, `${entries[0].ways[0].href}/result`, result)).status, 409, 'its year has not begun')
 })

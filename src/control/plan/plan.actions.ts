@@ -10,7 +10,7 @@ import {matters, mostRows} from '../control.ts'
 import type {PlanTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import {plans, risks, risksOf} from './plan.store.ts'
-import type {resultInput, riskInput} from './plan.ts'
+import {hasBegun, type resultInput, type riskInput} from './plan.ts'
 
 type RiskInput = z.output<typeof riskInput>
 type Proposal = {route: string | null; note: string | null}
@@ -68,7 +68,7 @@ export async function writeResult(
   given: z.output<typeof resultInput>,
   version: number,
 ): Promise<void> {
-  await forRisks(work, planId, 'approved')
+  if (!hasBegun(await forRisks(work, planId, 'approved'), work.today)) throw conflict('control.problem.yearNotBegun')
   await risks.change(work, await risks.locked(work, id, version, {planId}), given, 'result-written')
 }
 

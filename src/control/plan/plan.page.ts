@@ -5,13 +5,15 @@ import {planAddress, planSubject} from '../control.ts'
 import {badgeOf, type Entry, factsOf, stepLink, type View} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import {isAhead, levelWords} from './plan.paper.ts'
+import {hasBegun} from './plan.ts'
 
 const tones = {high: 'attention', medium: 'info', low: 'neutral'}
 
-export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, t}: PageReader): View {
+export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}: PageReader): View {
   const {id, state, fiscalYear, approvedOn, reportedOn} = plan
   const keeps = can(ability, 'keep', planSubject, plan)
-  const [drafts, follows] = [keeps && state === 'draft', keeps && state === 'approved']
+  const [drafts, revises] = [keeps && state === 'draft', keeps && state === 'approved']
+  const follows = revises && hasBegun(plan, today)
   const link = (name: string, path: string) => stepLink(name, `${planAddress(id)}/${path}`, t)
   const short = (day: string | null) => day && formatDay(day, lang, 'short')
   const entry = ({process, measure, owner, progressWords, ...it}: RiskTable): Entry => ({
@@ -44,7 +46,10 @@ export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, t}
       all: risks.length,
       corruption: risks.filter(({kind}) => kind === 'corruption').length,
     }),
-    notices: [follows && unreported > 0 && {tone: 'info', title: t('control.unreported', {number: unreported})}],
+    notices: [
+      revises && !follows && {tone: 'info', title: t('control.problem.yearNotBegun')},
+      follows && unreported > 0 && {tone: 'info', title: t('control.unreported', {number: unreported})},
+    ],
     next: [
       drafts && risks.length > 0 && link('proposePlan', 'proposal'),
       follows && unreported === 0 && isAhead('results', plan, risks) && link('proposeResults', 'results'),
@@ -56,7 +61,7 @@ export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, t}
         note: risks.length === 0 ? t('control.none.risks') : t('control.levels', levelsFrom),
         facts: factsOf({approvedOn: short(approvedOn), reportedOn: short(reportedOn)}, t),
         entries: risks.map(entry),
-        ways: [drafts && link('addRisk', 'risks/new'), follows && link('revise', 'revision')],
+        ways: [drafts && link('addRisk', 'risks/new'), revises && link('revise', 'revision')],
       },
     ],
     prints: [

@@ -2,8 +2,10 @@
 import {z} from 'zod'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {choice, optionalThaiDate, requiredText} from '../../platform/http/fields.ts'
+import type {Day} from '../../platform/thai/day.ts'
+import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {progresses} from '../control.ts'
-import type {RiskTable} from '../tables.ts'
+import type {PlanTable, RiskTable} from '../tables.ts'
 
 export const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'technology', 'corruption'] as const
 export const responses = ['reduce', 'avoid', 'share', 'accept'] as const
@@ -33,6 +35,9 @@ export const resultInput = z.object({
   likelihoodAfter: score(),
   impactAfter: score(),
 })
+
+/** A plan is approved before its year, but has no results then. */
+export const hasBegun = ({fiscalYear}: PlanTable, today: Day): boolean => fiscalYear <= fiscalYearOf(today)
 
 export const gravestFirst = (risks: readonly RiskTable[]): RiskTable[] =>
   risks.toSorted((a, b) => b.likelihood * b.impact - a.likelihood * a.impact)

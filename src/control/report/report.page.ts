@@ -55,6 +55,7 @@ export async function reportPage(parts: Parts, report: ReportTable, reader: Page
   const short = (day: string | null | undefined) => (day ? formatDay(day, lang, 'short') : null)
   const days = [null, null, review?.state === 'signed' ? review.signedOn : null, signedOn, sentOn]
   const [done, isOver] = [stepsDone[state], reader.today >= fiscalYearEnd(fiscalYear)]
+  const missing = merged?.missing.length ?? 0
   const verdict = t(`control.verdict.${verdictOf(merged)}`)
   const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportAddress(id)}/print/${form}`})
   const merge = keeps && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
@@ -81,7 +82,7 @@ export async function reportPage(parts: Parts, report: ReportTable, reader: Page
         },
       state === 'reviewed' && !isOver && {tone: 'info', title: t('control.problem.yearNotOver')},
       state === 'proposed' && {tone: 'info', title: t('control.withPen')},
-      merged?.missing.length ? {tone: 'attention', title: t('control.missing'), items: merged.missing} : null,
+      missing > 0 && {tone: 'attention', title: t('control.missing', {number: missing})},
     ],
     next: [
       state === 'collecting' && merge,
