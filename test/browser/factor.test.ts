@@ -51,7 +51,7 @@ test.serial(
     for (const code of [codeOf(key, parts.clock.now(), 30), recovery]) {
       await signOut(page)
       await signIn(page, accountName, password)
-      await page.getByLabel('รหัสจากแอป').fill(code)
+      await page.locator('#f-code:focus').fill(code)
       await press(page, 'ยืนยัน')
       await page.locator('.topbar-user').waitFor()
     }

@@ -8,3 +8,6 @@ document.addEventListener('click', ({target}) => {
   button.setAttribute('aria-pressed', String(shown))
   input.focus()
 })
+
+// Where a code is all that is asked for, it can be typed at once. An error takes the focus itself.
+if (!document.getElementById('errors')) document.querySelector('[data-at-once] input')?.focus()

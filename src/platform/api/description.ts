@@ -1,4 +1,5 @@
 // The OpenAPI document, read from the routers: a new route is in it by itself.
+import {readFileSync} from 'node:fs'
 import {z} from 'zod'
 import {doorsOf, routesBehind} from '../http/doors.ts'
 import {formShownAt} from '../http/form-route.ts'
@@ -14,12 +15,16 @@ import * as shapes from './shapes.ts'
 const about = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
 A change is a POST of the fields of its form, and is answered with the page it leads to.
 
-**Described:** every address with its path parameters, who is let in, and the refusals. Operations tagged \`lists\` have
-their query parameters, paging and items. A POST with \`x-form\` names the page that gives its fields, as a \`Form\`.
+**Described:** every address with its path parameters, who is let in, and the refusals; the JSON of its page, and the
+fields that it takes, both read from the types of the program. Where addresses share their code, \`anyOf\` names the shapes
+of them all. Operations tagged \`lists\` also have their query parameters, paging and the meaning of their fields.
 
-**Not described:** the query parameters of other addresses; the fields of other answers beyond \`title\`, \`crumbs\` and
-\`form\`; the fields of each form, which depend on the reader and the record; which addresses answer with a file or a
-redirect instead of a page; which of the refusals an address can give; which roles may use it.`
+**Not described:** the query parameters of other addresses; what a text means (a day, an id); values given as \`{}\` or as
+a bare object, such as the panels of other departments; which fields of a form are required, their limits, files,
+fields whose names depend on the record, and those read without a schema (most of an official's file, and of a docket):
+\`x-form\` names the page that gives these, for this reader, as a \`Form\`. A GET
+with the response \`page\` is mostly a file or a redirect; a POST with the body \`form\` is mostly a mere button. Nor is it
+said which of the refusals an address can give, or which roles may use it. Names of schemas that end in a hash are not stable.`
 
 const refusals: Record<RefusalKind, string> = {
   'bad-request': 'The request cannot be read.',
@@ -37,6 +42,10 @@ const ofChanges = ['conflict', 'too-large', 'invalid', 'too-many']
 
 const ref = (kind: string, name: string) => ({$ref: `#/components/${kind}/${name}`})
 const json = (schema: object) => ({'application/json': {schema}})
+const bodyOf = (schema: object) => ({
+  description: 'The same fields may be sent as a form, and with files as `multipart/form-data`.',
+  content: json(schema),
+})
 const templateOf = (path: string) => path.replace(/:(\w+)/g, '{$1}')
 
 function schemaOf(shape: z.ZodType) {
@@ -57,22 +66,39 @@ const routesIn = (router: Router, isPublic: boolean): Route[] =>
       })),
   )
 
-export async function describe(parts: Parts) {
+export async function allRoutes(parts: Parts): Promise<Route[]> {
   const open = [publicRoutesOf(parts), ...(await Promise.all(doorsOf(parts).map((door) => routesBehind(door, parts))))]
-  const routes = [...open.flatMap((router) => routesIn(router, true)), ...routesIn(await routesOf(parts), false)]
+  return [...open.flatMap((router) => routesIn(router, true)), ...routesIn(await routesOf(parts), false)]
+}
+
+/** Written by `npm run describe`. A line is `["GET /path", answer]`, `["POST /path", fields]` or `["name", schema]`. */
+export const typedFile = new URL('./typed.jsonl', import.meta.url)
+
+export async function describe(parts: Parts) {
+  const routes = await allRoutes(parts)
+  const lines = readFileSync(typedFile, 'utf8').trimEnd().split('\n')
+  const typed = new Map<string, object>(lines.map((line) => JSON.parse(line)))
   const lists: Record<string, DescribedList> = {}
   for (const {programs} of parts.slices) Object.assign(lists, await programs?.lists?.())
   const paths: Record<string, Record<string, object>> = {}
   for (const route of routes.toSorted((one, other) => one.path.localeCompare(other.path, 'en'))) {
     const list = route.method === 'GET' ? lists[route.path] : undefined
     const template = templateOf(route.path)
-    paths[template] = {...paths[template], [route.method.toLowerCase()]: operationOf(parts, route, list)}
+    const operation = operationOf(parts, route, list, typed.get(`${route.method} ${route.path}`))
+    paths[template] = {...paths[template], [route.method.toLowerCase()]: operation}
   }
   const info = {title: 'Mukda', version: '1', description: about}
-  return {openapi: '3.1.0', info, servers: [{url: parts.config.publicUrl ?? '/'}], paths, components: components()}
+  const shared = Object.fromEntries([...typed].filter(([name]) => !name.includes(' ')))
+  return {
+    openapi: '3.1.0',
+    info,
+    servers: [{url: parts.config.publicUrl ?? '/'}],
+    paths,
+    components: components(shared),
+  }
 }
 
-function operationOf({slices}: Parts, route: Route, list: DescribedList | undefined) {
+function operationOf({slices}: Parts, route: Route, list: DescribedList | undefined, typed: object | undefined) {
   const {method, path, names, shownAt, isPublic} = route
   const changes = method === 'POST'
   const area = areaOf(slices, method, path)
@@ -88,19 +114,22 @@ function operationOf({slices}: Parts, route: Route, list: DescribedList | undefi
       ...(list ? queryOf(list) : []),
       ref('parameters', 'lang'),
     ],
-    ...(changes && {requestBody: ref('requestBodies', 'form')}),
+    ...(changes && {
+      requestBody: typed ? bodyOf({allOf: [ref('schemas', 'Sent'), typed]}) : ref('requestBodies', 'form'),
+    }),
     responses: {
-      ...answersOf(route, list),
+      ...answersOf(route, list, typed),
       ...Object.fromEntries(refused.map(([kind, status]) => [status, ref('responses', kind)])),
     },
   }
 }
 
-function answersOf({method, path}: Route, list: DescribedList | undefined) {
+function answersOf({method, path}: Route, list: DescribedList | undefined, typed: object | undefined) {
   if (list) return {200: {description: 'One page of the list.', content: json(schemaOf(shapes.list(list.item)))}}
   if (path === descriptionAddress) return {200: {description: 'This document.', content: json({type: 'object'})}}
   if (method === 'POST') return {'2XX': ref('responses', 'done')}
-  return {200: ref('responses', 'page'), '3XX': ref('responses', 'elsewhere')}
+  const page = typed ? {description: 'The page.', content: json(typed)} : ref('responses', 'page')
+  return {200: page, '3XX': ref('responses', 'elsewhere')}
 }
 
 function queryOf({query, place = 'after'}: DescribedList) {
@@ -111,8 +140,7 @@ function queryOf({query, place = 'after'}: DescribedList) {
   })
 }
 
-function components() {
-  const sent = {schema: ref('schemas', 'Sent')}
+function components(shared: object) {
   const page = schemaOf(shapes.page)
   const refused = Object.entries(refusals).map(([kind, description]) => [
     kind,
@@ -129,12 +157,9 @@ function components() {
       Form: schemaOf(shapes.form),
       Sent: schemaOf(shapes.sent),
       Refusal: schemaOf(shapes.refusal),
+      ...shared,
     },
-    requestBodies: {
-      form: {
-        content: {'application/json': sent, 'application/x-www-form-urlencoded': sent, 'multipart/form-data': sent},
-      },
-    },
+    requestBodies: {form: bodyOf(ref('schemas', 'Sent'))},
     responses: {
       page: {description: 'A page, or a file.', content: {...json(ref('schemas', 'Page')), '*/*': {}}},
       done: {

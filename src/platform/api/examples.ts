@@ -1,11 +1,13 @@
 // Two programs that read all pages of a list. `site` is the address of the installation.
 
-export const curlExample = (site: string): string => `next=/personnel/officials
-while [ -n "$next" ]; do
-  page=$(curl -fsS -H "Authorization: Bearer $MUKDA_TOKEN" "${site}$next") || break
-  printf '%s' "$page" | jq -r '.items[] | [.name, .position, .unit] | @csv'
-  next=$(printf '%s' "$page" | jq -r '.next // empty')
-done`
+export const curlExample = (site: string): string => `(
+  next=/personnel/officials
+  while [ -n "$next" ]; do
+    page=$(curl -fsS -H "Authorization: Bearer $MUKDA_TOKEN" "${site}$next") || exit
+    printf '%s' "$page" | jq -r '.items[] | [.name, .position, .unit] | @csv'
+    next=$(printf '%s' "$page" | jq -r '.next // empty')
+  done
+)`
 
 export const powerQueryExample = (site: string): string => `let
   Site = "${site}",

@@ -6,9 +6,13 @@ import test from 'ava'
 import {z} from 'zod'
 import {identityOf} from '../../../src/damrongtham/matter/petitioner.ts'
 import {readableNationalId} from '../../../src/personnel/official/official-row.ts'
+import {allRoutes} from '../../../src/platform/api/description.ts'
 import {curlExample, powerQueryExample} from '../../../src/platform/api/examples.ts'
+import {areaOf} from '../../../src/platform/api/reach.ts'
+import {routesOf} from '../../../src/platform/http/slice-routes.ts'
+import type {Parts} from '../../../src/platform/slice.ts'
 import {addresses, who} from '../../support/addresses.ts'
-import {serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testParts} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {installed} from '../../support/installed.ts'
@@ -62,10 +66,10 @@ const values: Record<string, string> = {year: '2500', asOf: '2020-01-01', knownO
 
 type Parameter = {name?: string; schema: {enum?: string[]}}
 
-once("the example's lists and forms answer as they are described", async (t) => {
+once("the example's lists answer as they are described", async (t) => {
   const parts = await seeded(t, exampleProvince)
   const nobody = await serve(t, parts)
-  const {paths, components} = (await nobody.get('/api/openapi.json')).json()
+  const {paths} = (await nobody.get('/api/openapi.json')).json()
   const described = Object.keys(paths).filter((path) => paths[path].get?.tags.includes('lists'))
   t.deepEqual(described.sort(), Object.keys(readers).sort())
   for (const [path, account] of Object.entries(readers)) {
@@ -93,16 +97,73 @@ once("the example's lists and forms answer as they are described", async (t) => 
       t.true(new Set(answers).size > 1, `${path} heeds ${name}`)
     }
   }
-  const {Page, Form} = components.schemas
-  const page = {...Page, properties: {...Page.properties, form: {anyOf: [Form, {type: 'null'}]}}}
-  for (const account of ['hr-head', 'chief-auditor'] as const) {
+})
+
+type Schema = {$ref?: string; properties?: object; anyOf?: Schema[]; allOf?: Schema[]; items?: Schema; enum?: string[]}
+type Field = {name: string; kind: string; options: {value: string}[]}
+
+/** A page of each route that the example's people come to by links, as JSON. */
+async function* pagesIn(parts: Parts, nobody: Client, routeOf: (href: string) => string) {
+  const seen = new Set<string>()
+  for (const account of ['hr-head', 'chief-auditor', 'centre-head'] as const) {
     const client = await signedIn(parts, nobody, account)
-    for (const [address, may] of Object.entries(addresses).filter(([each]) => /^GET [^:.]+$/.test(each))) {
-      const answer = who(may, account) ? await client.getJson(address.slice(4)) : null
-      if (answer?.status === 200 && answer.headers.get('content-type')?.includes('json'))
-        t.deepEqual(faults(page, answer.json()), [], address)
+    const own = Object.entries(addresses).filter(([each, may]) => /^GET [^:.]+$/.test(each) && who(may, account))
+    const ahead = new Map(own.map(([address]) => [address.slice(4), address.slice(4)]))
+    for (const [route, href] of ahead) {
+      const page = seen.has(route) ? null : await client.getJson(href)
+      if (page?.status !== 200 || !page.headers.get('content-type')?.includes('json')) continue
+      for (const [, to = ''] of page.text.matchAll(/"(\/[a-z][\w/-]+)"/g)) ahead.set(routeOf(to), to)
+      seen.add(route)
+      yield [route, page.json()] as const
     }
   }
+}
+
+once("the example's pages answer, and its forms ask, as they are described", async (t) => {
+  const parts = await seeded(t, exampleProvince)
+  const [nobody, {stack}] = [await serve(t, parts), await routesOf(parts)]
+  const document = (await nobody.get('/api/openapi.json')).text.replaceAll('#/components/schemas/', '#/$defs/')
+  const {paths, components} = JSON.parse(document)
+  const $defs = components.schemas
+  const routeOf = (href: string, method = 'GET') =>
+    String(stack.find((it) => it.methods.includes(method) && it.match(href))?.path ?? '/').replace(/:(\w+)/g, '{$1}')
+  const fieldsOf = ({$ref, properties = {}, anyOf = [], allOf = []}: Schema = {}): [string, Schema][] => [
+    ...Object.entries(properties),
+    ...[...anyOf, ...allOf, ...($ref ? [$defs[$ref.slice(8)]] : [])].flatMap(fieldsOf),
+  ]
+  const advice = 'if a page or a form was changed: npm run describe'
+  const [wrong, named]: [unknown[], boolean[]] = [[], []]
+  let pages = 0
+  for await (const [route, page] of pagesIn(parts, nobody, routeOf)) {
+    const schema = paths[route].get.responses[200].content?.['application/json'].schema
+    pages++
+    if (fieldsOf(schema).length === 0) wrong.push([route, 'is not described'])
+    else wrong.push(...faults({...schema, $defs}, page).map(({path, message}) => [route, path.join('.'), message]))
+    if (!page.form?.submission || !page.action) continue
+    wrong.push(...faults($defs.Form, page.form))
+    const body = paths[routeOf(page.action.split('?')[0], 'POST')].post?.requestBody.content?.['application/json']
+    for (const {name, kind, options} of page.form.list as Field[]) {
+      const said = fieldsOf(body?.schema).flatMap(([each, it]) => (each === name ? (it.items ?? it) : []))
+      if (kind !== 'file' && !/\d/.test(name)) named.push(said.length > 0)
+      const isRefused = (value: string) =>
+        value && said.length > 0 && said.every((it) => it.enum?.includes(value) === false)
+      wrong.push(...options.filter(({value}) => isRefused(value)).map(({value}) => [route, name, value]))
+    }
+  }
+  t.deepEqual(wrong, [], advice)
+  const described = named.filter(Boolean).length
+  t.log(`${pages} pages; ${described} of ${named.length} fields`)
+  t.true(pages > 300 && described > 0.8 * named.length, advice)
+})
+
+once('no address is open to tokens until somebody has decided so', async (t) => {
+  const parts = await testParts(t)
+  const open = (await allRoutes(parts)).filter(({method, path}) => areaOf(parts.slices, method, path) !== null)
+  const byPath = Map.groupBy(open, ({path}) => path)
+  const found = [...byPath].map(([path, routes]) => [path, ...routes.map(({method}) => method).sort()].join(' '))
+  const file = 'test/platform/api/open-to-tokens.txt'
+  const advice = `If people sign there or see what is sealed, add it to programs.closed of its slice; else to ${file}`
+  t.deepEqual(found.sort(), readFileSync(file, 'utf8').trimEnd().split('\n'), advice)
 })
 
 once('whatever links a program follows, it meets no docket, national id or petitioner', async (t) => {
@@ -141,15 +202,16 @@ once('the manual has the examples of the page', (t) => {
 })
 
 if (installed('curl') && installed('jq'))
-  once('the example in curl, as the manual has it, reads every page', async (t) => {
+  once('the example in curl, as the manual has it, reads every page, or fails', async (t) => {
     const parts = await seeded(t, exampleProvince)
     const hr = await signedIn(parts, await serve(t, parts), 'hr-head')
     const {secret} = await programOf(hr, {areas: ['personnel'], access: 'read'})
-    const [, script = ''] = /```sh\n(next=.+?)```/s.exec(manual) ?? []
+    const [, script = ''] = /```sh\n(\(\s+next=.+?)```/s.exec(manual) ?? []
     const env = {PATH: process.env.PATH, MUKDA_URL: hr.url, MUKDA_TOKEN: secret}
     const lines = (await promisify(execFile)('sh', ['-c', script], {env})).stdout.trimEnd().split('\n')
     const {items, total} = (await hr.getJson('/personnel/officials')).json()
     t.true(total > items.length)
     t.is(lines.length, total)
     t.is(lines[0], `"${items[0].name}","${items[0].position}","${items[0].unit}"`)
+    await t.throwsAsync(promisify(execFile)('sh', ['-c', script], {env: {...env, MUKDA_TOKEN: ''}}), {message: /401/})
   })
