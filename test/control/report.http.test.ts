@@ -247,3 +247,17 @@ test('a signature with a pen is recorded by the front office, and the year of th
   t.true((await secretary.client.get(duty)).text.includes(`href="${report}"`))
   t.false((await (await staff('hr-officer', 'บุคคล')).client.get(duty)).text.includes(report))
 })
+
+test('a call for the wrong year is withdrawn with its tasks, until an agency has begun', async (t) => {
+  const {call, secretary, send} = await officeOf(t)
+  const {report, first} = await call('2568')
+  t.regex((await secretary.client.get(report)).text, /\/withdrawal"/)
+  t.is(await send(secretary, `${report}/withdrawal`), '/duties/control')
+  t.is((await secretary.client.get(report)).status, 404)
+  t.notRegex((await first.head.client.get('/')).text, /จัดทำและส่ง ปค.4 และ ปค.5/)
+
+  const right = await call()
+  await send(right.first.head, `${right.first.own}/components`, components)
+  t.notRegex((await secretary.client.get(right.report)).text, /\/withdrawal"/)
+  t.is((await fill(secretary, `${right.report}/withdrawal`)).status, 409)
+})

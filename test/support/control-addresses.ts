@@ -14,7 +14,7 @@ export const controlAddresses: Record<string, May> = Object.fromEntries([
   ...pages(all, '', '/assessments/:id', '/assessments/:id/print'),
   ...pages(oversees, '/reports/:id', '/reports/:id/print/:form'),
   ...pages(oversees, '/plans/:id', '/plans/:id/print', '/plans/:id/results/print'),
-  ...forms(keeps, 'reports', 'new', ':id/call', ':id/merge', ':id/proposal', ':id/sending'),
+  ...forms(keeps, 'reports', 'new', ':id/call', ':id/withdrawal', ':id/merge', ':id/proposal', ':id/sending'),
   ...forms(audits, 'reports', ':id/review'),
   ...forms(['chief-auditor'], 'reports', ':id/review/signature'),
   ...forms(heads, 'assessments/:id', 'components', 'copy', 'submission', 'findings/:finding'),

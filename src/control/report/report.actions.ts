@@ -41,6 +41,9 @@ export async function callAgencies(work: Work, unitId: string, given: Call & {fi
 
 export const isBegun = ({version}: AssessmentTable): boolean => version > 1
 
+export const isUntouched = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
+  mergedOf(report) === null && !called.some(isBegun)
+
 async function openReport(work: Work, id: string, version: number): Promise<ReportTable> {
   const report = await reports.held(work, id, 'keep', null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
@@ -59,6 +62,15 @@ export async function changeCall(work: Work, id: string, {dueOn, agencies}: Call
   await call(work, report, added)
   await reports.change(work, report, {dueOn}, 'call-changed')
   if (spared.length + added.length > 0) await collectAnew(work, {...report, dueOn, version: version + 1})
+}
+
+/** For a year that was called by mistake. @throws Refusal conflict: an agency has begun, or it is merged */
+export async function withdrawCall(work: Work, id: string, version: number): Promise<void> {
+  const report = await openReport(work, id, version)
+  const called = await assessmentsOf(work.db, id)
+  if (!isUntouched(report, called)) throw conflict('control.problem.begun')
+  for (const {agency: _, ...assessment} of called) await assessments.remove(work, assessment, 'spared')
+  await reports.remove(work, report, 'withdrawn')
 }
 
 async function voidReview(work: Work, report: ReportTable): Promise<void> {

@@ -10,6 +10,7 @@ import {assessmentAddress, eachComponent, reportAddress, reportSubject, reviewSu
 import {lastDays} from '../my-work.ts'
 import {badgeOf, factsOf, type Section, stepLink, type View} from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
+import {isUntouched} from './report.actions.ts'
 import {reviewOf} from './report.store.ts'
 import {isDisputed, isOpen, mergedOf, verdictOf} from './report.ts'
 
@@ -92,7 +93,13 @@ export async function reportPage(parts: Parts, report: ReportTable, reader: Page
       keeps && state === 'signed' && link('send', 'sending'),
     ],
     sections: [
-      {...agencies(report, called, reader), ways: [keeps && open && link('changeCall', 'call')]},
+      {
+        ...agencies(report, called, reader),
+        ways: [
+          keeps && open && link('changeCall', 'call'),
+          keeps && isUntouched(report, called) && link('withdraw', 'withdrawal'),
+        ],
+      },
       {
         id: 'merged',
         title: t('control.merged'),

@@ -13,7 +13,7 @@ import type {DefinePages} from '../../platform/slice.ts'
 import {addMonths} from '../../platform/thai/day.ts'
 import {fiscalYearEnd, fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {components, eachComponent, reportAddress, reportSubject, reviewSubject} from '../control.ts'
+import {components, controlAddress, eachComponent, reportAddress, reportSubject, reviewSubject} from '../control.ts'
 import {showRecord} from '../page.ts'
 import {recalled, stacked} from '../sheet.ts'
 import {field, finder, keptProvince, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
@@ -137,6 +137,16 @@ export const reportRoutes: DefinePages = (router, parts) => {
     async act(work, {id}, body, version) {
       await act.changeCall(work, id, readForm(callChange, body), version)
       return reportAddress(id)
+    },
+  })
+  stepRoute(router, parts, {
+    path: `${one}/withdrawal`,
+    name: 'withdraw',
+    find: kept,
+    form: (report, t) => ({record: recordOf(report, t), version: report.version}),
+    async act(work, {id}, _body, version) {
+      await act.withdrawCall(work, id, version)
+      return controlAddress
     },
   })
   stepRoute(router, parts, {
