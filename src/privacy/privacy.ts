@@ -1,5 +1,4 @@
 // What the parts of the work on personal data share: their address, and their place on its first page.
-import type {FieldDefinition} from '../platform/http/form.ts'
 import type {Crumb} from '../platform/http/page.ts'
 import type {Lang, Translate} from '../platform/messages/index.ts'
 import type {Parts} from '../platform/slice.ts'
@@ -21,21 +20,3 @@ export type Card = {
 export type CardFor = (parts: Parts, caller: Caller, lang: Lang) => Promise<Card | null>
 
 export type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
-
-/** Makes fields whose labels are `<words>.field.<name>`; `help: true` is `<words>.help.<name>`. */
-export const fieldsIn =
-  (words: string) =>
-  (
-    name: string,
-    kind: FieldDefinition['kind'],
-    {help, ...more}: Partial<Omit<FieldDefinition, 'help'>> & {help?: true} = {},
-  ): FieldDefinition => ({
-    name,
-    kind,
-    label: `${words}.field.${name}`,
-    ...(help && {help: `${words}.help.${name}`}),
-    ...more,
-  })
-
-export const optionsOf = (values: readonly string[], words: string, t: Translate) =>
-  values.map((value) => ({value, label: t(`${words}.${value}`)}))

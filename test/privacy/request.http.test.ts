@@ -182,3 +182,22 @@ test('a refusal needs its reason, nobody answers himself, and the year counts co
     ['2,1,1,0,1', '1,0,0,1,0'],
   )
 })
+
+test("a letter's mistyped day is put right until it is answered, and its 30 days follow", async (t) => {
+  const {guardian, accused: he} = await privacyOffice(t)
+  const address = addressOf(await guardian.postJson(`${requestsAt}/new`, letter))
+  const correct = (at: string, receivedOn: string, reason = 'พิมพ์ผิด') =>
+    guardian.post(`${at}/receipt`, {receivedOn, reason})
+  t.regex((await guardian.get(address)).text, /\/receipt"/)
+  const wrong = await correct(address, '16/1/2570', '')
+  t.deepEqual(new Set(wrong.text.match(/(?<=href="#f-)\w+/g)), new Set(['receivedOn', 'reason']))
+  t.is((await correct(address, '10/1/2570')).status, 303)
+  const page = (await guardian.getJson(address)).json()
+  t.is(page.callout.text, 'ต้องตอบภายใน 9 ก.พ. 2570')
+  t.regex(page.history[0].note, /พิมพ์ผิด.*10 ธันวาคม พ\.ศ\. 2569 → 10 มกราคม พ\.ศ\. 2570/)
+
+  const own = addressOf(await he.postJson(`${requestsAt}/own`, {}))
+  t.is((await correct(own, '10/1/2570')).status, 403, 'the program itself noted that day')
+  await guardian.post(`${address}/answer`, {state: 'granted', answeredOn: '15/1/2570', answer: 'ส่งมอบแล้ว'})
+  t.is((await correct(address, '11/1/2570')).status, 409)
+})

@@ -35,6 +35,7 @@ export const privacyAddresses: Record<string, May> = {
   ...form('/requests/new', keeps),
   ...page('/requests/:id', asksOrAnswers),
   ...form('/requests/:id/answer', ['privacy-officer', 'head-of-office', 'hr-head']),
+  ...form('/requests/:id/receipt', keeps),
   ...page('/requests/:id/letter', asksOrAnswers),
   ...page('/requests/:id/copy', officials),
   ...page('/requests/:id/copy/zip', officials),

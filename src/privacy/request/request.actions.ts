@@ -8,7 +8,7 @@ import {choice, optionalNumberText, optionalText, requiredText, thaiDate} from '
 import {readForm} from '../../platform/http/read-form.ts'
 import {conflict, forbidden} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
-import {addDays} from '../../platform/thai/day.ts'
+import {addDays, type Day} from '../../platform/thai/day.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import type {Given} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
@@ -19,10 +19,16 @@ import {hasCopy, requestKinds, requestSubject} from './request.ts'
 
 type Body = State['body']
 
-async function receive(work: Work, parts: Parts, given: Omit<Given<'dataRequest'>, 'dueOn' | 'state'>) {
-  const days = (await lawOf(parts, work.db))('answerDays', given.receivedOn)
-  return requests.add(work, null, {...given, dueOn: addDays(given.receivedOn, days), state: 'waiting'})
-}
+const dueFrom = async ({db}: Work, parts: Parts, receivedOn: Day) =>
+  addDays(receivedOn, (await lawOf(parts, db))('answerDays', receivedOn))
+
+const receive = async (work: Work, parts: Parts, given: Omit<Given<'dataRequest'>, 'dueOn' | 'state'>) =>
+  requests.add(work, null, {...given, dueOn: await dueFrom(work, parts, given.receivedOn), state: 'waiting'})
+
+const notAhead =
+  ({today}: Work) =>
+  ({receivedOn = ''}: {receivedOn?: Day}) =>
+    receivedOn > today ? [problemAt('receivedOn', 'privacy.ahead')] : []
 
 /** An official asks for his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
 export async function askToSee(work: Work, parts: Parts, body: Body): Promise<string> {
@@ -65,13 +71,21 @@ export async function recordRequest(work: Work, parts: Parts, body: Body, upload
   const unitId = await ownProvince(work.db)
   work.require('record', requestSubject, {unitId})
   const {officialId, problems} = await officialMeant(work, unitId, body)
-  const schema = alsoBetween(letter, ({receivedOn = ''}) =>
-    receivedOn > work.today ? [problemAt('receivedOn', 'privacy.ahead')] : [],
-  )
-  const {from: _, postNumber: __, ...given} = readForm(schema, body, problems)
+  const {from: _, postNumber: __, ...given} = readForm(alsoBetween(letter, notAhead(work)), body, problems)
   const id = await receive(work, parts, {...given, unitId, officialId, channel: 'letter'})
   await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: parts.keys})
   return id
+}
+
+const receipt = z.object({receivedOn: thaiDate(), reason: requiredText(500)})
+
+/** Puts right the day of a letter that still waits. @throws Refusal not-found, forbidden, conflict, invalid */
+export async function correctReceipt(work: Work, parts: Parts, id: string, body: Body): Promise<void> {
+  const row = await requests.held(work, id, 'redate', null)
+  if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
+  const {receivedOn, reason} = readForm(alsoBetween(receipt, notAhead(work)), body)
+  const days = {receivedOn, dueOn: await dueFrom(work, parts, receivedOn)}
+  await requests.change(work, row, days, 'redated', {after: {reason}})
 }
 
 export const outcomes = ['granted', 'refused'] as const

@@ -118,6 +118,7 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
     ways: [
       ...(waits && may('answer') ? [way('answer', `${address}/answer`, true)] : []),
       ...(waits && may('answer') && may('copy') && officialId ? [way('file', officialAddress(officialId))] : []),
+      ...(waits && may('redate') ? [way('receipt', `${address}/receipt`)] : []),
       ...(hasCopy(row, today) && may('copy')
         ? [way('zip', `${address}/copy/zip`, true), way('copy', `${address}/copy`)]
         : []),

@@ -3,7 +3,7 @@ import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {showDocument, showIssued} from '../../platform/documents/index.ts'
 import {acceptedFiles, filesFor, uploadsOf} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import type {FieldDefinition} from '../../platform/http/form.ts'
+import {type FieldDefinition, fieldsIn, optionsOf} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, changing, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -18,8 +18,16 @@ import {inWork, type Work} from '../../platform/work.ts'
 import {copyOf, zipOf} from '../copy/copy.ts'
 import {opening} from '../opening.ts'
 import {paperView} from '../paper.ts'
-import {fieldsIn, optionsOf, privacyCrumb} from '../privacy.ts'
-import {answerRequest, applicants, askToSee, noteCopy, outcomes, recordRequest} from './request.actions.ts'
+import {privacyCrumb} from '../privacy.ts'
+import {
+  answerRequest,
+  applicants,
+  askToSee,
+  correctReceipt,
+  noteCopy,
+  outcomes,
+  recordRequest,
+} from './request.actions.ts'
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerPaper} from './request.paper.ts'
 import {requests} from './request.store.ts'
@@ -110,6 +118,23 @@ export function requestRoutes(router: Routes, parts: Parts): void {
     submit: (ctx) =>
       changing(opened, requestAddress)(ctx, parts, 'privacy.saved', (work, id) =>
         answerRequest(work, parts, id, ctx.state.body, uploadsOf(ctx.state.uploads)),
+      ),
+  })
+  formRoute(router, {
+    path: `${one}/receipt`,
+    async show(ctx, given) {
+      const {id} = await opened(ctx, parts, 'redate')
+      form(
+        ctx,
+        given,
+        'receipt',
+        [field('receivedOn', 'date'), field('reason', 'text', {max: 500})],
+        requestAddress(id),
+      )
+    },
+    submit: (ctx) =>
+      changing(opened, requestAddress)(ctx, parts, 'privacy.saved', (work, id) =>
+        correctReceipt(work, parts, id, ctx.state.body),
       ),
   })
   router.get(one, (ctx) => showRequest(ctx as Ctx, parts))

@@ -25,12 +25,13 @@ export const requests = noun('dataRequest', {
     abilities({allow, forbid, provinces, actor: {officialId}}) {
       const keepers = provinces('privacy-officer', 'head-of-office')
       allow(['know', 'read', 'record', 'answer'], requestSubject, {unitId: {$in: keepers}})
+      allow('redate', requestSubject, {unitId: {$in: keepers}, channel: 'letter'})
       const letters = {unitId: {$in: provinces('hr-head')}, channel: 'letter', officialId: {$ne: null}}
       allow(['know', 'copy'], requestSubject, letters)
       allow('answer', requestSubject, {...letters, kind: 'correct'})
       if (officialId === null) return
       allow(['know', 'ask', 'copy'], requestSubject, {officialId})
-      forbid('answer', requestSubject, {officialId})
+      forbid(['answer', 'redate'], requestSubject, {officialId})
     },
   },
 })
