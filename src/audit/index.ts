@@ -99,7 +99,7 @@ export const audit: Slice = {
   panels: later(async () => (await import('./panels.ts')).panels),
   live: {'audit-results': later(async () => (await import('./annual-report/live.ts')).auditResults)},
   search: {
-    hears: ['Finding', 'Engagement', 'Unit', 'TortCase'],
+    hears: ['Finding', 'Engagement', 'Unit', 'TortCase', 'DocumentRequest'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
   offers: {Finding: offeredFindings},

@@ -7,9 +7,11 @@ import {translator} from '../platform/messages/index.ts'
 import {indexed} from '../platform/search/entry.store.ts'
 import {bangkokDay} from '../platform/thai/day.ts'
 import {agencyColumns, withAgency} from './agency.store.ts'
-import {agencyFindingAddress, noticeAddress} from './auditee/notice.ts'
+import {agencyFindingAddress, agencyRequestAddress, noticeAddress} from './auditee/notice.ts'
 import {engagementAddress} from './engagement/engagement.ts'
 import {findingAddress, longParts} from './finding/finding.ts'
+import {distributionAddress} from './report/distribution.ts'
+import {requestsAddress} from './request/document-request.ts'
 import {tortAddress} from './tort/tort.ts'
 
 const findings = indexed({
@@ -84,4 +86,69 @@ const tortLetters = indexed({
   }),
 })
 
-export const sources = [findings, engagements, tortLetters]
+const requestLetters = indexed({
+  kind: 'letters',
+  part: 14,
+  table: 'documentRequest',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('documentRequest')
+      .select(['documentRequest.id', 'letter', 'askedOn', 'engagementId', 'unitId', 'what'])
+      .where('letter', 'is not', null),
+  follows: {DocumentRequest: 'documentRequest.id'},
+  texts: ({letter}) => [letter],
+  day: ({askedOn}) => askedOn,
+  may: (ability) => canSome(ability, 'read', 'DocumentRequest'),
+  readable: (ability) => visible(ability, 'read', 'DocumentRequest', 'documentRequest'),
+  show: ({id, letter, engagementId, unitId, what}, ability, lang) => ({
+    href: can(ability, 'read', 'DocumentRequest', {unitId}) ? requestsAddress(engagementId) : agencyRequestAddress(id),
+    title: letter ?? '',
+    under: `${translator(lang)('auditee.request.one')} · ${what.slice(0, 120)}`,
+  }),
+})
+
+const sentPapers = indexed({
+  kind: 'letters',
+  part: 15,
+  table: 'distribution',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('distribution')
+      // its page opens for those who may inspect the findings of its audit
+      .innerJoin(
+        db.selectFrom('engagement').select(['id as engagementId', 'unitId']).as('audit'),
+        'audit.engagementId',
+        'distribution.engagementId',
+      )
+      .select(['distribution.id', 'letter', 'sentOn', 'audit.engagementId', 'paper', 'recipient']),
+  follows: {Engagement: 'distribution.engagementId'},
+  writtenAt: 'distribution.recordedAt',
+  texts: ({letter}) => [letter],
+  day: ({sentOn}) => sentOn,
+  may: (ability) => canSome(ability, 'inspect', 'Finding'),
+  readable: (ability) => visible(ability, 'inspect', 'Finding', 'audit'),
+  show: ({letter, engagementId, paper, recipient}, _, lang) => ({
+    href: distributionAddress(engagementId),
+    title: letter,
+    under: `${translator(lang)(`distribution.paper.${paper}`)} · ${recipient}`,
+  }),
+})
+
+const repliesToOthers = indexed({
+  kind: 'letters',
+  part: 16,
+  table: 'sourceReply',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('sourceReply')
+      .innerJoin('finding', 'finding.id', 'sourceReply.findingId')
+      .select(['sourceReply.id', 'sourceReply.letter', 'sourceReply.sentOn', 'findingId', 'finding.title']),
+  follows: {Finding: 'sourceReply.findingId'},
+  texts: ({letter}) => [letter],
+  day: ({sentOn}) => sentOn,
+  may: (ability) => canSome(ability, 'inspect', 'Finding'),
+  readable: (ability) => visible(ability, 'inspect', 'Finding', 'finding'),
+  show: ({letter, findingId, title}) => ({href: findingAddress(findingId), title: letter, under: title}),
+})
+
+export const sources = [findings, engagements, tortLetters, requestLetters, sentPapers, repliesToOthers]

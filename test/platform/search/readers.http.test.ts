@@ -27,7 +27,7 @@ async function recordsIn(db: Reader): Promise<Known[]> {
   const add = (kind: string, pages: string[], ...texts: unknown[]) =>
     known.push({
       kind,
-      sort: pages[0]?.replace(/\w{26}.*/, '') ?? '',
+      sort: `${kind} ${pages[0]?.replace(/\w{26}|[?#].*/g, '')}`,
       pages,
       keys: texts.map((text) => searchText(String(text ?? ''))),
     })
@@ -74,6 +74,12 @@ async function recordsIn(db: Reader): Promise<Known[]> {
   const torts = await byId('tortCase')
   for (const it of await all('tortStep'))
     if (it.letter) add('letters', [`/audit/findings/${torts.get(it.caseId)?.findingId}/tort#steps`], it.letter)
+  for (const it of await all('documentRequest'))
+    if (it.letter)
+      add('letters', [`/audits/requests/${it.id}`, `/audit/engagements/${it.engagementId}/requests`], it.letter)
+  for (const it of await all('distribution'))
+    add('letters', [`/audit/engagements/${it.engagementId}/distribution`], it.letter)
+  for (const it of await all('sourceReply')) add('letters', [`/audit/findings/${it.findingId}`], it.letter)
   return known
 }
 
