@@ -1,4 +1,5 @@
 // A list that was not read in its source says so wherever somebody judges by it.
+import type {Note} from '../../platform/documents/index.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {DutyTable} from '../duty.ts'
 
@@ -18,3 +19,9 @@ export const doubted = <Page extends {refused: object | null}>(page: Page, duty:
   ...page,
   refused: page.refused ?? doubtOf(duty, t),
 })
+
+/** Beside a paper. */
+export function doubtNotes(duty: DutyTable, t: Translate): Note[] {
+  const doubt = doubtOf(duty, t)
+  return doubt ? [{text: `${doubt.title} · ${doubt.text}`, href: null}] : []
+}

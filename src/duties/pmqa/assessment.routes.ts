@@ -6,7 +6,7 @@ import {choice, optionalChoice, optionalText, requiredText, thaiDate} from '../.
 import type {FieldDefinition, FormValues} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import {changing, type FormRoute, formRoute} from '../../platform/http/form-route.ts'
-import {show} from '../../platform/http/page.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {invalidField} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
@@ -14,7 +14,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Work} from '../../platform/work.ts'
 import {dutyAddress} from '../duty.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
-import {doubtOf} from '../list/doubt.ts'
+import {doubtNotes, doubtOf} from '../list/doubt.ts'
 import {openedYear} from '../year/opened.ts'
 import {
   amend,
@@ -214,6 +214,7 @@ export function assessmentRoutes(router: Routes, parts: Parts): void {
   for (const step of Object.keys(forms) as Step[]) formRoute(router, stepRoute(parts, step))
   router.get(yearWay(':id', 'print'), async (ctx) => {
     const {duty, stage} = await opened(ctx as Ctx, parts, 'read')
-    await showIssued(ctx as Ctx, parts, pmqaDocument, duty.id, {drafting: !hasReached(stage, 'approved')})
+    const asked = {drafting: !hasReached(stage, 'approved'), since: doubtNotes(duty, wordsFor(ctx as Ctx))}
+    await showIssued(ctx as Ctx, parts, pmqaDocument, duty.id, asked)
   })
 }
