@@ -69,6 +69,7 @@ export const evidence = withEvents('dutyEvidence', {
 export const dutyRecords: Record<string, RecordKind> = {
   ...duties.record,
   ...items.record,
+  // a wrong file is withdrawn so that the others no longer open it
   [evidenceSubject]: {
     label: 'dutyItem.field.evidence',
     readable: (db, ability) =>
@@ -78,6 +79,9 @@ export const dutyRecords: Record<string, RecordKind> = {
             .innerJoin('dutyItem', 'dutyItem.id', 'dutyEvidence.itemId')
             .select('dutyEvidence.id')
             .where(visible(ability, 'read', itemSubject, 'dutyItem'))
+            .where((where) =>
+              where.or([where('withdrawnOn', 'is', null), visible(ability, 'answer', itemSubject, 'dutyItem')]),
+            )
         : null,
   },
 }

@@ -8,6 +8,7 @@ import {fiscalYearOf} from '../../src/platform/thai/fiscal-year.ts'
 import type {Answer, Client} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {dutyOffice} from '../support/duties.ts'
+import {samples} from '../support/files.ts'
 import {person} from '../support/people.ts'
 import {countQueries} from '../support/queries.ts'
 
@@ -120,6 +121,21 @@ test('an item is done with all its demands and evidence, and open again when tha
   await hr.postJson(withdraw, {reason: 'หน้าถูกลบ'})
   const page = await pageOf(hr, address)
   t.deepEqual([page.state, page.evidence[0].reason], ['open', 'หน้าถูกลบ'])
+})
+
+test('a withdrawn file no longer opens for those who only read the item', async (t) => {
+  const {hr, head, duty} = await office(t)
+  const {address} = await duty.item('ก')
+  await hr.upload(`${address}/file`, {title: 'แนบผิด'}, {field: 'files', name: 'a.pdf', bytes: samples.pdf})
+  const [{withdraw, files}] = (await pageOf(hr, address)).evidence
+  const seenBy = async (who: Client) => [
+    (await pageOf(who, address)).evidence[0].files.length,
+    (await who.get(files[0].href)).status,
+  ]
+  t.deepEqual(await seenBy(head), [1, 200])
+  await hr.postJson(withdraw, {reason: 'มีข้อมูลส่วนบุคคล'})
+  t.deepEqual(await seenBy(head), [0, 404])
+  t.deepEqual(await seenBy(hr), [1, 200])
 })
 
 test('of two who write one answer the second sees both', async (t) => {

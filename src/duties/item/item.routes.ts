@@ -1,3 +1,4 @@
+import {can} from '../../platform/access/ability.ts'
 import {filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show} from '../../platform/http/page.ts'
@@ -38,8 +39,9 @@ function waysOf({item, may, t, parts}: Opened, shown: readonly EvidenceTable[], 
   ]
 }
 
-async function evidenceShown({parts, duty, may, t, item}: Opened, rows: readonly EvidenceTable[]) {
-  const ids = rows.map(({id}) => id)
+async function evidenceShown({parts, caller, duty, may, t, item}: Opened, rows: readonly EvidenceTable[]) {
+  const answers = can(caller.ability, 'answer', itemSubject, item)
+  const ids = rows.flatMap(({id, withdrawnOn}) => (answers || !withdrawnOn ? id : []))
   const [files, pages] = [await filesForMany(parts, evidenceSubject, ids, t), livePagesOf(parts)]
   return rows.map(({id, form, title, url, page, fiscalYear, onDay, withdrawnOn, reason, recordedByName}) => {
     const kept = duty.closedOn !== null && item.state !== 'dropped'
