@@ -126,7 +126,11 @@ test('an item is done with all its demands and evidence, and open again when tha
 test('a withdrawn file no longer opens for those who only read the item', async (t) => {
   const {hr, head, duty} = await office(t)
   const {address} = await duty.item('ก')
-  await hr.upload(`${address}/file`, {title: 'แนบผิด'}, {field: 'files', name: 'a.pdf', bytes: samples.pdf})
+  await hr.upload(
+    `${address}/file`,
+    {title: 'แนบผิด', onDay: '14/1/2570'},
+    {field: 'files', name: 'a.pdf', bytes: samples.pdf},
+  )
   const [{withdraw, files}] = (await pageOf(hr, address)).evidence
   const seenBy = async (who: Client) => [
     (await pageOf(who, address)).evidence[0].files.length,
