@@ -97,9 +97,6 @@ export function recordFormRoutes<R extends Row>(router: Routes, parts: Parts, of
 
 export const typedDay = (day: Day): string => formatDay(day, 'th', 'numeric')
 
-export const optionsOf = (words: string, values: readonly string[], t: Translate) =>
-  values.map((value) => ({value, label: t(`${words}.${value}`)}))
-
 /** What is wrong with the day on which something was done. */
 export function dayProblems(field: string, day: Day | null | undefined, today: Day, earliest?: Day | null): Problem[] {
   if (!day) return []

@@ -1,12 +1,14 @@
 // How a dispute ends: by an agreement, or before the provincial sub-committee.
+
 import {z} from 'zod'
 import {keepIssued} from '../../platform/documents/index.ts'
 import {choice, optionalText, requiredText} from '../../platform/http/fields.ts'
+import {optionsOf} from '../../platform/http/form.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
-import {dayWithin, letterField, optionsOf, type Step, typedDay} from '../counter/step.ts'
+import {dayWithin, letterField, type Step, typedDay} from '../counter/step.ts'
 import {takeFromCommittees} from '../field/taking-back.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'

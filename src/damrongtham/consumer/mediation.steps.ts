@@ -1,12 +1,14 @@
 // The meetings of a mediation: each is invited to, and recorded.
+
 import {z} from 'zod'
 import {keepIssued} from '../../platform/documents/index.ts'
 import {problemAt} from '../../platform/http/between-fields.ts'
 import {choice, flag, optionalText, requiredText} from '../../platform/http/fields.ts'
+import {optionsOf} from '../../platform/http/form.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {notFound} from '../../platform/refusal.ts'
 import {readClockTime} from '../../platform/thai/clock-time.ts'
-import {dayWithin, letterField, optionsOf, type Step, typedDay} from '../counter/step.ts'
+import {dayWithin, letterField, type Step, typedDay} from '../counter/step.ts'
 import {disputePapers} from './consumer.papers.ts'
 import {disputes, mediations} from './consumer.store.ts'
 import {type Case, mediationEndsOn, mostMeetings} from './consumer.ts'

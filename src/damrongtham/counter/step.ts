@@ -66,9 +66,6 @@ export function stepPage<Case>(step: Step<Case>, it: Case, {words, name, ...plac
   return formPage({...place, ...said}, step.fields(it, t), given, t, step.values(it))
 }
 
-export const optionsOf = (values: readonly string[], words: string, t: Translate) =>
-  values.map((value) => ({value, label: t(`${words}.${value}`)}))
-
 export const typedDay = (day: Day | null | undefined): string => (day ? formatDay(day, 'th', 'numeric') : '')
 
 const within = (from: Day | null, to: Day | null) => (day: Day | null, context: z.RefinementCtx) => {

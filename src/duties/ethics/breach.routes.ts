@@ -1,10 +1,12 @@
 // Breaches of conduct that are no offence, each with one of the three measures.
+
 import {z} from 'zod'
 import {officialAddress} from '../../personnel/index.ts'
 import {can, canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {choice, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
-import {fieldsOf, formPage} from '../../platform/http/form-page.ts'
+import {fieldsIn} from '../../platform/http/form.ts'
+import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {listPage} from '../../platform/http/list-page.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -16,7 +18,7 @@ import {inWork} from '../../platform/work.ts'
 import {breaches, officialsNamed} from './ethics.store.ts'
 import {type BreachTable, breachAddress, breachesAddress, breachSubject, measures, standardsOn} from './ethics.ts'
 
-const field = fieldsOf('misconduct')
+const field = fieldsIn('misconduct')
 
 /** Whom the address is about, and the breach if it names one. @throws Refusal */
 async function opened(ctx: Ctx, {db, clock}: Parts) {

@@ -2,8 +2,8 @@ import {z} from 'zod'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {choice, flag, optionalText, requiredText, thaiDate, wholeNumber} from '../../platform/http/fields.ts'
-import type {FieldDefinition, FormValues} from '../../platform/http/form.ts'
-import {fieldsOf, formPage} from '../../platform/http/form-page.ts'
+import {type FieldDefinition, type FormValues, fieldsIn} from '../../platform/http/form.ts'
+import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, formRoute} from '../../platform/http/form-route.ts'
 import {show} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
@@ -25,7 +25,7 @@ type Opened = Awaited<ReturnType<typeof openedYear>>
 type Form = {fields: FieldDefinition[]; values?: FormValues; version?: number}
 
 const version = z.coerce.number().int().catch(0)
-const field = fieldsOf('duty')
+const field = fieldsIn('duty')
 
 const activityFields = ({t}: Opened) => [
   field('kind', 'radios', {

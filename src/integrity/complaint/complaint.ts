@@ -2,13 +2,13 @@
 import {acceptedFiles} from '../../platform/files/index.ts'
 import type {State} from '../../platform/http/context.ts'
 import {choice, optionalText, optionalThaiDate, thaiDate} from '../../platform/http/fields.ts'
-import type {FieldDefinition} from '../../platform/http/form.ts'
+import {type FieldDefinition, optionsOf} from '../../platform/http/form.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import {readThaiDate} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {channels, complaintsAddress} from '../docket/docket.ts'
-import {isTyped, letterFields, letterInput, optionsOf, signatureProblems} from './letter.ts'
+import {isTyped, letterFields, letterInput, signatureProblems} from './letter.ts'
 
 export const entryAddress = `${complaintsAddress}/new`
 
@@ -74,7 +74,7 @@ export function entryFields(t: Translate): Record<string, FieldDefinition[]> {
         name: 'channel',
         kind: 'radios',
         label: 'docket.field.channel',
-        options: optionsOf('docket.channel', entered, t),
+        options: optionsOf(entered, 'docket.channel', t),
       },
       {name: 'receivedOn', kind: 'date', label: 'docket.field.receivedOn'},
       field('sender', 'text', {max: 240}),

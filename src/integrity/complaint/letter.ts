@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {blindIndex} from '../../platform/encryption.ts'
 import type {State} from '../../platform/http/context.ts'
 import {choice, choices, flag, optionalText, requiredText} from '../../platform/http/fields.ts'
-import type {FieldDefinition} from '../../platform/http/form.ts'
+import {type FieldDefinition, optionsOf} from '../../platform/http/form.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import type {Keys} from '../../platform/secrets.ts'
@@ -73,16 +73,13 @@ export function letterHashOf(keys: Keys, letter: Pick<Letter, Worded>, ...more: 
   return blindIndex(keys, 'complaint', JSON.stringify([texts, named, more]))
 }
 
-export const optionsOf = (words: string, values: readonly string[], t: Translate) =>
-  values.map((value) => ({value, label: t(`${words}.${value}`)}))
-
 export const namedField = (t: Translate): FieldDefinition => ({
   name: 'named',
   kind: 'checkboxes',
   label: 'intake.field.named',
   help: 'intake.help.named',
   optional: true,
-  options: optionsOf('docket.desk', desks, t),
+  options: optionsOf(desks, 'docket.desk', t),
 })
 
 /** `area`: the messages that speak to the one who fills it in. */
@@ -104,7 +101,7 @@ export function letterFields(area: 'intake' | 'publicReport', t: Translate) {
       name: 'category',
       kind: 'radios',
       label: 'docket.field.category',
-      options: optionsOf('docket.category', categories, t),
+      options: optionsOf(categories, 'docket.category', t),
     },
     text('against', 1000, {help: `${area}.help.against`}),
     namedField(t),
@@ -119,7 +116,7 @@ export function letterFields(area: 'intake' | 'publicReport', t: Translate) {
       kind: 'radios',
       label: `${area}.field.signed`,
       help: `${area}.help.signed`,
-      options: optionsOf(`${area}.signed`, ['yes', 'no'], t),
+      options: optionsOf(['yes', 'no'], `${area}.signed`, t),
     },
     own('name', 200),
     own('address', 400),

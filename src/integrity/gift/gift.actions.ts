@@ -6,13 +6,13 @@ import {officeNames, postOf} from '../../platform/decision/index.ts'
 import {attachAll, uploadsOf} from '../../platform/files/index.ts'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {choice, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
-import {fieldsOf} from '../../platform/http/form-page.ts'
+import {fieldsIn, optionsOf} from '../../platform/http/form.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {conflict, notFound, type Problem} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {isCalled} from '../../platform/thai/same-name.ts'
 import type {Work} from '../../platform/work.ts'
-import {dayProblems, optionsOf, type RecordForm, type RecordForms, type Sent, versionSent} from '../record-form.ts'
+import {dayProblems, type RecordForm, type RecordForms, type Sent, versionSent} from '../record-form.ts'
 import {gifts} from './gift.store.ts'
 import {giftAddress, giftName, giftSubject, giftsAddress, outcomes} from './gift.ts'
 import {type GiftLaw, giftLaw} from './law.ts'
@@ -81,14 +81,14 @@ function rule(work: Work, gift: GiftTable, ruling: Ruling, verb: string): Promis
   return gifts.change(work, gift, {...ruling, ...kept, state: kept || gift.outcome ? 'closed' : 'decided'}, verb)
 }
 
-const field = fieldsOf('gift')
+const field = fieldsIn('gift')
 
 const rulingFields: RecordForm<GiftTable>['fields'] = async (gift, t, parts) => {
   const law = await giftLaw(parts, parts.db)
   const why = gift.outcome ? 'gift.problem.settled' : mayBeKept(gift, law) ? null : 'gift.problem.notCustomary'
   return [
     field('ruling', 'radios', {
-      options: optionsOf('gift.ruling', rulingsOf(gift, law), t),
+      options: optionsOf(rulingsOf(gift, law), 'gift.ruling', t),
       ...(why && {help: why, values: {baht: law('customaryBaht', gift.receivedOn)}}),
     }),
     field('rulingWords', 'textarea', {optional: true, max: 2000}),
@@ -157,7 +157,7 @@ const forms = {
     today: 'settledOn',
     fields: (gift, t) => [
       field('outcome', 'radios', {
-        options: optionsOf('gift.outcome', settlementsOf(gift), t),
+        options: optionsOf(settlementsOf(gift), 'gift.outcome', t),
         ...(gift.ruling && {help: `gift.ordered.${gift.ruling}`}),
       }),
       field('settledOn', 'date'),

@@ -3,7 +3,8 @@ import {can, canSome} from '../../platform/access/ability.ts'
 import {decisionAddress, openDecision} from '../../platform/decision/index.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import {fieldsOf, formPage} from '../../platform/http/form-page.ts'
+import {fieldsIn} from '../../platform/http/form.ts'
+import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {listPage} from '../../platform/http/list-page.ts'
 import {show} from '../../platform/http/page.ts'
@@ -73,7 +74,7 @@ async function showPolicies(ctx: Ctx, parts: Parts): Promise<void> {
   show(ctx, parts, 'list', page)
 }
 
-const field = fieldsOf('giftPolicy')
+const field = fieldsIn('giftPolicy')
 
 async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const {ability, t} = readerOf(ctx)

@@ -12,14 +12,13 @@ import {
   requiredText,
   thaiDate,
 } from '../../platform/http/fields.ts'
-import type {FieldDefinition, FormValues, Option} from '../../platform/http/form.ts'
-import {fieldsOf} from '../../platform/http/form-page.ts'
+import {type FieldDefinition, type FormValues, fieldsIn, type Option, optionsOf} from '../../platform/http/form.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
-import {dayProblems, optionsOf, type Sent, typedDay} from '../record-form.ts'
+import {dayProblems, type Sent, typedDay} from '../record-form.ts'
 import {givers, type Item, itemKinds, itemsOf} from './gift.ts'
 import type {GiftTable} from './tables.ts'
 
@@ -100,7 +99,7 @@ export const reportValues = (gift: GiftTable): FormValues => {
   }
 }
 
-const field = fieldsOf('gift')
+const field = fieldsIn('gift')
 const optional = true
 
 export const filesField = field('files', 'file', {optional, multiple: true})
@@ -112,7 +111,7 @@ export function reportFields(agencies: Option[], t: Translate): Record<string, F
       at === 1 ? {label: `gift.field.${name}`} : {label: `gift.further.${name}`, values: {at}, optional}
     return [
       {name: `what${at}`, kind: 'text', max: 240, ...words('what')},
-      {name: `kind${at}`, kind: 'select', blank: null, options: optionsOf('gift.kind', itemKinds, t), ...words('kind')},
+      {name: `kind${at}`, kind: 'select', blank: null, options: optionsOf(itemKinds, 'gift.kind', t), ...words('kind')},
       {name: `value${at}`, kind: 'money', ...words('value')},
     ]
   }
@@ -120,7 +119,7 @@ export function reportFields(agencies: Option[], t: Translate): Record<string, F
     main: [
       ...item(1),
       field('giver', 'text', {max: 240, help: 'gift.help.giver'}),
-      field('giverIs', 'radios', {options: optionsOf('gift.giverIs', givers, t), help: 'gift.help.giverIs'}),
+      field('giverIs', 'radios', {options: optionsOf(givers, 'gift.giverIs', t), help: 'gift.help.giverIs'}),
       field('agencyId', 'select', {optional, options: agencies, help: 'gift.help.agencyId'}),
       field('receivedOn', 'date'),
       field('occasion', 'text', {max: 1000, suggestions: t('gift.occasions').split(', ')}),

@@ -5,7 +5,7 @@ import type {Reader} from '../../platform/db/database.ts'
 import {attachAll, uploadsOf} from '../../platform/files/index.ts'
 import {alsoBetween} from '../../platform/http/between-fields.ts'
 import {choice, flag, optionalChoice, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
-import {fieldsOf} from '../../platform/http/form-page.ts'
+import {fieldsIn} from '../../platform/http/form.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {notFound} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
@@ -60,8 +60,8 @@ export const interestForms: RecordForms<InterestTable> = {
       isOpen: ({givenUpOn}) => givenUpOn === null,
       today: 'givenUpOn',
       fields: () => [
-        fieldsOf('interest')('givenUpOn', 'date'),
-        fieldsOf('interest')('reason', 'textarea', {max: 1000}),
+        fieldsIn('interest')('givenUpOn', 'date'),
+        fieldsIn('interest')('reason', 'textarea', {max: 1000}),
       ],
       async act(work, row, {body}) {
         const fields = z.object({givenUpOn: thaiDate(), reason: requiredText(1000)})
@@ -73,7 +73,7 @@ export const interestForms: RecordForms<InterestTable> = {
   },
 }
 
-const field = fieldsOf('postChange')
+const field = fieldsIn('postChange')
 
 const attach = (work: Work, {id, unitId}: PostChangeTable, {uploads}: Sent) =>
   attachAll(work, uploadsOf(uploads), {subject: postChangeSubject, subjectId: id, unitId})
@@ -89,7 +89,7 @@ const restating = (
 ): RecordForm<PostChangeTable> => ({
   action: 'waive',
   isOpen: (change) => change.state === from && change.naccToldOn === null,
-  fields: () => [fieldsOf('gift')('reason', 'textarea', {max: 1000})],
+  fields: () => [fieldsIn('gift')('reason', 'textarea', {max: 1000})],
   act: (work, change, {body}) =>
     postChanges.change(work, change, {state}, verb, readForm(z.object({reason: requiredText(1000)}), body)),
 })

@@ -2,7 +2,8 @@ import {directoryFor} from '../../personnel/index.ts'
 import {can, canSome} from '../../platform/access/ability.ts'
 import {filesFor} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import {fieldsOf, formPage} from '../../platform/http/form-page.ts'
+import {fieldsIn, optionsOf} from '../../platform/http/form.ts'
+import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
@@ -16,7 +17,7 @@ import {giftTabs} from '../gift/gift.page.ts'
 import {readerOf} from '../gift/gift.routes.ts'
 import {giftLaw} from '../gift/law.ts'
 import {agencyOptions} from '../gift/report.ts'
-import {optionsOf, recordFormRoutes, rowAsked} from '../record-form.ts'
+import {recordFormRoutes, rowAsked} from '../record-form.ts'
 import {declareInterest, holderOf, interestForms, postChangeForms} from './interest.actions.ts'
 import {badgeOf, interestsCard, listOfPostChanges, postChangePage} from './interest.page.ts'
 import {interests, ownInterests, postChanges} from './interest.store.ts'
@@ -111,7 +112,7 @@ async function showPostChange(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-const field = fieldsOf('interest')
+const field = fieldsIn('interest')
 
 async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const [{ability, t}, from] = [readerOf(ctx), fromOf(ctx)]
@@ -127,8 +128,8 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   }
   const fields = [
     field('party', 'text', {max: 240}),
-    field('nature', 'radios', {options: optionsOf('interest.nature', natures, t)}),
-    field('heldBy', 'radios', {options: optionsOf('interest.heldBy', holders, t)}),
+    field('nature', 'radios', {options: optionsOf(natures, 'interest.nature', t)}),
+    field('heldBy', 'radios', {options: optionsOf(holders, 'interest.heldBy', t)}),
     field('agencyId', 'select', {optional: true, options: await agencyOptions(parts.db), help: 'gift.help.agencyId'}),
     field('words', 'textarea', {optional: true, max: 1000}),
   ]

@@ -22,16 +22,6 @@ export type FormPlace = {
   grave?: true
 }
 
-/** Fields whose labels are `<words>.field.<name>`. */
-export const fieldsOf =
-  (words: string) =>
-  (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
-    name,
-    kind,
-    label: `${words}.field.${name}`,
-    ...more,
-  })
-
 /** The view model of the form. Values in `given` take precedence over `values`, which are those of the record. */
 export function formPage(
   place: FormPlace,

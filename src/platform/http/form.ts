@@ -55,12 +55,12 @@ export const fieldsIn =
   (
     name: string,
     kind: FieldDefinition['kind'],
-    {help, ...more}: Partial<Omit<FieldDefinition, 'help'>> & {help?: true} = {},
+    {help, ...more}: Partial<Omit<FieldDefinition, 'help'>> & {help?: string | true} = {},
   ): FieldDefinition => ({
     name,
     kind,
     label: `${words}.field.${name}`,
-    ...(help && {help: `${words}.help.${name}`}),
+    ...(help && {help: help === true ? `${words}.help.${name}` : help}),
     ...more,
   })
 

@@ -8,7 +8,7 @@ test.serial('work in the background goes on once the request under way has ended
   const answer = Promise.withResolvers()
   const order: string[] = []
   const asked = request(answer.promise).catch(() => order.push('request'))
-  const work = pagesFirst(Number.POSITIVE_INFINITY)().then(() => order.push('work'))
+  const work = pagesFirst(2000)().then(() => order.push('work'))
   await pause(20)
   answer.reject(new Error('refused'))
   await Promise.all([asked, work])

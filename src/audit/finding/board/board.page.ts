@@ -1,6 +1,6 @@
 import {can} from '../../../platform/access/ability.ts'
 import {filtersPage} from '../../../platform/http/filters-page.ts'
-import type {Option} from '../../../platform/http/form.ts'
+import {optionsOf} from '../../../platform/http/form.ts'
 import type {Translate} from '../../../platform/messages/index.ts'
 import {daysBetween} from '../../../platform/thai/day.ts'
 import {grouped} from '../../../platform/thai/digits.ts'
@@ -150,9 +150,6 @@ function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: s
     badge: standingBadge(row, t),
   }
 }
-
-const optionsOf = (values: readonly string[], key: string, t: Translate): Option[] =>
-  values.map((value) => ({value, label: t(`${key}.${value}`)}))
 
 /** The filter fields. The tiles and the order have links of their own. */
 const chosenOf = ({what, order, ...chosen}: BoardFilter) => chosen

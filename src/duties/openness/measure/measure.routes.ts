@@ -11,7 +11,8 @@ import {
   requiredText,
   thaiDate,
 } from '../../../platform/http/fields.ts'
-import {confirmButton, fieldsOf, formPage} from '../../../platform/http/form-page.ts'
+import {fieldsIn} from '../../../platform/http/form.ts'
+import {confirmButton, formPage} from '../../../platform/http/form-page.ts'
 import {actionRoute, callerOf, formRoute, type Given} from '../../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../../platform/http/page.ts'
 import {queryOf} from '../../../platform/http/query.ts'
@@ -148,7 +149,7 @@ function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
   return readForm(measureInput, body, problems)
 }
 
-const field = fieldsOf('measure')
+const field = fieldsIn('measure')
 
 async function showForm(ctx: Ctx, parts: Parts, given: Given, row: Measure | null): Promise<void> {
   const [t, year] = [wordsFor(ctx), row?.fiscalYear ?? (await askedIn(ctx, parts, 'keep')).year]
