@@ -77,7 +77,7 @@ async function tell(parts: Parts, {caller}: JobRun, people: readonly Addressee[]
   })
 }
 
-/** 5,000 people take five minutes when pages are asked for without a break. */
+/** For each person, so that the digests also end on a morning when pages are asked for without a break. */
 const mostWaitMs = 40
 
 /** Null where a slice failed, which must not keep the others from being told. */
