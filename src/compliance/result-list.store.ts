@@ -2,6 +2,8 @@ import type {Expression, Kysely, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import type {Database, Reader} from '../platform/db/database.ts'
 import {byIndex, matches} from '../platform/db/dialect.ts'
+import {keptQuery} from '../platform/db/kept-query.ts'
+import {keptFor} from '../platform/kept.ts'
 import type {Outcome} from '../platform/rules/rule.ts'
 import {addDays, type Day} from '../platform/thai/day.ts'
 import {byUrgency} from './result.ts'
@@ -140,15 +142,18 @@ const mostUrgent = (db: Reader, {subjects, visible}: Knowable) =>
     .orderBy('ruleResult.ruleId')
     .limit(sql.lit(mostOfRecords))
 
+const ofOne = keptFor<Knowable, (db: Reader, values: {id: string}) => Promise<ResultRow[]>>(1)
+
+function resultsOf(db: Reader, {known, ids}: OfRecords): Promise<ResultRow[]> {
+  const among = (db: Reader, ids: unknown) => mostUrgent(db, known).where('ruleResult.subjectId', 'in', ids as string[])
+  if (typeof ids !== 'string') return among(db, ids).execute()
+  return ofOne(known, '', () => keptQuery((db, {id}) => among(db, [id])))(db, {id: ids})
+}
+
 /** Results of these records, the most urgent first; for a single record, all of them. */
 export async function resultsOfRecords(db: Reader, records: readonly OfRecords[]): Promise<ResultRow[]> {
   const found: ResultRow[] = []
-  for (const {known, ids} of records)
-    found.push(
-      ...(await mostUrgent(db, known)
-        .where('ruleResult.subjectId', 'in', (typeof ids === 'string' ? [ids] : ids) as string[])
-        .execute()),
-    )
+  for (const some of records) found.push(...(await resultsOf(db, some)))
   return found.sort((one, other) => one.urgency - other.urgency).slice(0, mostOfRecords)
 }
 

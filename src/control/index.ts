@@ -13,6 +13,8 @@ import {reports, reviews} from './report/report.store.ts'
 
 const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
 
+const yearPanels = later(async () => (await import('./overview.page.ts')).yearPanels)
+
 export const control: Slice = {
   name: 'control',
   abilities,
@@ -34,7 +36,7 @@ export const control: Slice = {
   async panels(parts, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)
       return [{view: 'control/_recalled', model: {}}]
-    return of.subject === dutySubject ? (await import('./overview.page.ts')).yearPanels(parts, caller, of, lang) : []
+    return of.subject === dutySubject ? yearPanels(parts, caller, of, lang) : []
   },
   live: Object.fromEntries(live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])])),
   papers: {

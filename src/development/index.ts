@@ -8,6 +8,8 @@ import {decorationsDemo, decorationsNav, proposals} from './decoration/decoratio
 import {followJob, plans} from './plan/plan.ts'
 import {developmentAddress, yearSubject, years} from './year/year.ts'
 
+const panels = later(async () => (await import('./panels.ts')).panels)
+
 export const development: Slice = {
   name: 'development',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
@@ -25,9 +27,7 @@ export const development: Slice = {
   calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./tasks.ts')).developmentTasks),
   panels: async (parts, caller, of, lang) =>
-    ['Duty', 'AppraisalResult'].includes(of.subject)
-      ? (await import('./panels.ts')).panels(parts, caller, of, lang)
-      : [],
+    ['Duty', 'AppraisalResult'].includes(of.subject) ? panels(parts, caller, of, lang) : [],
   live: {
     'development-plan': later(async () => (await import('./year/year.live.ts')).planPage),
     'development-report': later(async () => (await import('./year/year.live.ts')).reportPage),

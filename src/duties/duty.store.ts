@@ -2,8 +2,10 @@ import {type Ability, can, canSome} from '../platform/access/ability.ts'
 import {type Role, roles} from '../platform/access/actor.ts'
 import {visible} from '../platform/access/visible.ts'
 import type {Reader} from '../platform/db/database.ts'
+import {keptQuery} from '../platform/db/kept-query.ts'
 import {translator} from '../platform/messages/index.ts'
 import {namesFrom, noun} from '../platform/noun.ts'
+import {notFound} from '../platform/refusal.ts'
 import type {RecordKind} from '../platform/slice.ts'
 import {withEvents} from '../platform/with-events.ts'
 import {
@@ -95,8 +97,13 @@ export const dutyOfYear = (db: Reader, unitId: string, kind: DutyKind, fiscalYea
     .where('fiscalYear', '=', fiscalYear)
     .executeTakeFirst()
 
-export const dutyById = (db: Reader, id: string) =>
-  db.selectFrom('duty').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+const withId = keptQuery((db, {id}: {id: string}) => db.selectFrom('duty').selectAll().where('id', '=', id))
+
+export async function dutyById(db: Reader, id: string): Promise<DutyTable> {
+  const [duty] = await withId(db, {id})
+  if (!duty) throw notFound()
+  return duty
+}
 
 export const itemsOf = (db: Reader, dutyId: string) =>
   db.selectFrom('dutyItem').selectAll().where('dutyId', '=', dutyId).orderBy('position').execute()

@@ -4,6 +4,8 @@ import {type Ability, canSome} from './access/ability.ts'
 import {visible} from './access/visible.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
+import {keptQuery} from './db/kept-query.ts'
+import {keptFor} from './kept.ts'
 import {notFound} from './refusal.ts'
 import type {RecordKind} from './slice.ts'
 import {
@@ -52,6 +54,8 @@ export function noun<T extends Table>(table: T, about: About<T>) {
       .selectFrom(table as 'any')
       .where(visible(ability, action, subject, table))
   const withId = (db: Reader, ability: Ability, id: string) => seen(db, ability).selectAll().where('id', '=', id)
+  const keptOne = keptFor<Ability, (db: Reader, values: {id: string}) => Promise<unknown[]>>(1)
+  const oneFor = (ability: Ability) => keptOne(ability, '', () => keptQuery((db, {id}) => withId(db, ability, id)))
 
   const names: Names = async (db, ids, lang) => {
     if (typeof name === 'function') return name(db, ids, lang)
@@ -75,8 +79,7 @@ export function noun<T extends Table>(table: T, about: About<T>) {
     all: (db: Reader, ability: Ability) =>
       seen(db, ability).selectAll() as unknown as SelectQueryBuilder<Database, T, Row>,
 
-    one: async (db: Reader, ability: Ability, id: string) =>
-      (await withId(db, ability, id).executeTakeFirst()) as Row | undefined,
+    one: async (db: Reader, ability: Ability, id: string) => (await oneFor(ability)(db, {id}))[0] as Row | undefined,
 
     /** Locks a record for a change. @throws Refusal not-found; forbidden; conflict: changed since `version` */
     async held(work: Work, id: string, action: string, version: number | null) {

@@ -1,5 +1,6 @@
 import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import {keptQuery} from '../../platform/db/kept-query.ts'
 import {noun} from '../../platform/noun.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {withEvents} from '../../platform/with-events.ts'
@@ -54,11 +55,17 @@ export const breaches = noun('ethicsBreach', {
 
 export const ethicsRecords = {...questions.record, ...breaches.record}
 
-export const ethicsYearOf = (db: Reader, dutyId: string) =>
-  db.selectFrom('ethicsYear').selectAll().where('dutyId', '=', dutyId).executeTakeFirst()
+const yearOfDuty = keptQuery((db, {dutyId}: {dutyId: string}) =>
+  db.selectFrom('ethicsYear').selectAll().where('dutyId', '=', dutyId),
+)
 
-export const activitiesOf = (db: Reader, dutyId: string) =>
-  db.selectFrom('ethicsActivity').selectAll().where('dutyId', '=', dutyId).orderBy('heldOn').orderBy('id').execute()
+export const ethicsYearOf = async (db: Reader, dutyId: string) => (await yearOfDuty(db, {dutyId}))[0]
+
+const heldInYear = keptQuery((db, {dutyId}: {dutyId: string}) =>
+  db.selectFrom('ethicsActivity').selectAll().where('dutyId', '=', dutyId).orderBy('heldOn').orderBy('id'),
+)
+
+export const activitiesOf = (db: Reader, dutyId: string) => heldInYear(db, {dutyId})
 
 export const adviceForAll = (db: Reader, unitId: string) =>
   db

@@ -30,11 +30,13 @@ export function itemRows(all: readonly Standing[], today: Day, t: Translate) {
 }
 
 export function tally(all: readonly Standing[], today: Day) {
-  const asked = all.filter(({state}) => state !== 'dropped')
-  return {
-    all: asked.length,
-    settled: asked.filter(({state}) => state !== 'open').length,
-    late: asked.filter((item) => isLate(item, today)).length,
-    orphans: asked.filter(isOrphan).length,
+  const counts = {all: 0, settled: 0, late: 0, orphans: 0}
+  for (const item of all) {
+    if (item.state === 'dropped') continue
+    counts.all += 1
+    if (item.state !== 'open') counts.settled += 1
+    if (isLate(item, today)) counts.late += 1
+    if (isOrphan(item)) counts.orphans += 1
   }
+  return counts
 }

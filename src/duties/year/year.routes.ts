@@ -39,7 +39,9 @@ const onePart = 50
 /** People see a long year in parts, each named by its first and last code; programs get all of it. */
 function partOf(ctx: Ctx, id: string, all: Standing[]) {
   if (all.length <= onePart || wantsJson(ctx)) return {shown: all, tabs: []}
-  const parts = [...Map.groupBy(all, (_, at) => Math.floor(at / onePart)).values()]
+  const parts = Array.from({length: Math.ceil(all.length / onePart)}, (_, at) =>
+    all.slice(at * onePart, (at + 1) * onePart),
+  )
   const shown = parts[Number(queryOf(ctx).part) - 1] ?? parts[0] ?? []
   const tabs = parts.map((part, at) => ({
     label: `${part[0]?.code} – ${part.at(-1)?.code}`,

@@ -12,6 +12,7 @@ import {
   SqliteIntrospector,
   SqliteQueryCompiler,
 } from 'kysely'
+import {camelCase} from './camel-case.ts'
 import {growingCache, usualCacheKb} from './dialect-growing-cache.ts'
 import {largeCommits} from './dialect-large-commits.ts'
 import {sharedCommits} from './dialect-shared-commits.ts'
@@ -22,8 +23,9 @@ const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA ca
 /** Prepared statements are kept by their text, because preparing one costs ten times as much as running it. */
 const keptStatements = 400
 
-/** `rowOf` is null for a statement that returns no rows. */
-type Statement = {prepared: StatementSync; rowOf: ((values: unknown[]) => unknown) | null}
+type RowOf = (values: unknown[]) => unknown
+/** `rowOf` is null for a statement that returns no rows. `inCamelCase` is made when it is first asked for. */
+type Statement = {prepared: StatementSync; rowOf: RowOf | null; inCamelCase?: RowOf | null}
 type Handle = {db: DatabaseSync; statements: Map<string, Statement>}
 
 const open = (file: string, more: string): Handle => {
@@ -49,12 +51,12 @@ function statement(handle: Handle, text: string): Statement {
  * Makes objects from rows that arrive as arrays. The objects node:sqlite would make are twice as slow to create and
  * slower to read. Names are quoted as JSON, so that a column's name cannot become code.
  */
-function rowMaker(prepared: StatementSync): Statement['rowOf'] {
-  const names = prepared.columns().map(({name}) => name)
+function rowMaker(prepared: StatementSync, named = (column: string) => column): RowOf | null {
+  const names = prepared.columns().map(({name}) => named(name))
   if (names.length === 0) return null
   prepared.setReturnArrays(true)
   const fields = names.map((name, at) => `${JSON.stringify(name)}: values[${at}]`)
-  return new Function('values', `return {${fields.join(', ')}}`) as (values: unknown[]) => unknown
+  return new Function('values', `return {${fields.join(', ')}}`) as RowOf
 }
 
 /** Otherwise Kysely would let nobody read while a transaction is open. Writers have a queue of their own here. */
@@ -65,16 +67,19 @@ class EmbeddedAdapter extends SqliteAdapter {
 }
 
 /** Reads committed data at once. Through Kysely, a query takes longer to be passed on than to be answered. */
-export type ReadAtOnce = <R>(text: string, values: readonly unknown[]) => R[]
+export type ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[]
 
 export function embeddedDialect(file: string): {dialect: Dialect; read: ReadAtOnce} {
   // what is deleted is overwritten, or a destroyed record could still be read in the file
   const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
   const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')
   const view = sharedView(reader.db)
-  const read: ReadAtOnce = <R>(text: string, values: readonly unknown[]) => {
+  const read: ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
     view.open()
-    return rowsOf<R>(statement(reader, text), values)
+    const found = statement(reader, text)
+    if (!inCamelCase) return rowsOf<R>(found, values)
+    found.inCamelCase ??= rowMaker(found.prepared, camelCase)
+    return rowsOf<R>({...found, rowOf: found.inCamelCase}, values)
   }
   const dialect: Dialect = {
     createAdapter: () => new EmbeddedAdapter(),

@@ -15,6 +15,7 @@ import {
   SelectQueryNode,
   TableNode,
 } from 'kysely'
+import {camelCase} from './camel-case.ts'
 import type {Database} from './database.ts'
 
 type Waiting = {query: CompiledQuery; columns: string[]; told: PromiseWithResolvers<QueryResult<unknown>>}
@@ -89,7 +90,7 @@ async function ask(db: QueryExecutor, lot: Waiting[]): Promise<void> {
     )
     const found = Map.groupBy(rows, ({place}) => place)
     lot.forEach(({columns, told}, place) => {
-      const names = columns.map((column) => column.replace(/_([a-z0-9])/g, (_, letter: string) => letter.toUpperCase()))
+      const names = columns.map(camelCase)
       told.resolve({
         rows: (found.get(place) ?? []).map(({line}) =>
           rowOf(names, typeof line === 'string' ? JSON.parse(line) : line),

@@ -1,5 +1,6 @@
 // Compiles a query once, for what every request asks: building it again can take longer than running it.
 import {type Compilable, CompiledQuery, type Kysely} from 'kysely'
+import {camelCase} from './camel-case.ts'
 import type {Database, Reader} from './database.ts'
 import {isServer, readAtOnce} from './dialect.ts'
 import {keepText} from './kept-texts.ts'
@@ -29,6 +30,8 @@ export function keptQuery<V extends Values, R>(
     }
     const parameters = [...found.query.parameters]
     for (const [index, name] of found.at) parameters[index] = values[name]
+    const read = readAtOnce(db)
+    if (read) return read<R>(found.query.sql, parameters, true)
     const rows = await askPlainly<Row>(db, found.query.sql, parameters)
     const [first] = rows
     if (!first) return []
@@ -52,10 +55,7 @@ type Row = Record<string, unknown>
  * become code.
  */
 function inCamelCase<R>(columns: readonly string[]): (row: Row) => R {
-  const fields = columns.map((column) => {
-    const name = column.replace(/_([a-z0-9])/g, (_, letter: string) => letter.toUpperCase())
-    return `${JSON.stringify(name)}: row[${JSON.stringify(column)}]`
-  })
+  const fields = columns.map((column) => `${JSON.stringify(camelCase(column))}: row[${JSON.stringify(column)}]`)
   return new Function('row', `return {${fields.join(', ')}}`) as (row: Row) => R
 }
 

@@ -7,7 +7,7 @@ import type {Parts} from '../slice.ts'
 import type {Caller} from '../work.ts'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
 import {readableOf, recordKinds} from './reach.store.ts'
-import {eventsOfRecord, mostOfRecord, type SeenHistory} from './trail-list.store.ts'
+import {eventsOfRecords, mostOfRecord} from './trail-list.store.ts'
 import {actorWords, eventWords} from './words.ts'
 
 export type TimelineEvent = {
@@ -20,7 +20,7 @@ export type TimelineEvent = {
 }
 
 const shown = mostOfRecord - 1
-const keptSeen = keptFor<Ability, SeenHistory | null>(200)
+const keptEvents = keptFor<Ability, ReturnType<typeof eventsOfRecords> | null>(200)
 
 /** Distinguishes looking at a record from changing it. */
 export const toneOf = (type: string) => (/\.(viewed|revealed|downloaded|exported)$/.test(type) ? 'info' : 'neutral')
@@ -40,12 +40,12 @@ export async function timelineFor(
   const kinds = recordKinds(parts)
   const kind = kinds.get(subject)
   const {routine = []} = kind ?? {}
-  const seen = keptSeen(ability, subject, () => {
+  const eventsOf = keptEvents(ability, subject, () => {
     const readable = readableOf(parts.db, ability, kind)
-    return readable && {subject, readable, but: routine}
+    return readable && eventsOfRecords(subject, readable, routine)
   })
-  if (!kind || !seen) return {events: [], all: null}
-  const found = await eventsOfRecord(parts.db, seen, subjectId)
+  if (!kind || !eventsOf) return {events: [], all: null}
+  const found = await eventsOf(parts.db, subjectId)
   const some = found.slice(0, most)
   const payloads = some.map(({payload}) => payload)
   const names = await namesIn(parts.db, kinds, ability, payloads, lang)

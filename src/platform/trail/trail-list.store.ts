@@ -1,6 +1,7 @@
 // Finds the newest events that a reader may see, without going through everybody else's.
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import type {Database, Reader} from '../db/database.ts'
+import {keptQuery} from '../db/kept-query.ts'
 import type {Reached} from './reach.store.ts'
 import type {EventTable} from './tables.ts'
 import type {Payload} from './trail.store.ts'
@@ -121,31 +122,29 @@ export async function eventReached(db: Reader, id: string, readable: Expression<
 export const subjectOfEvent = (db: Reader, id: string) =>
   db.selectFrom('event').select('subject').where('id', '=', id).executeTakeFirst()
 
-/** What a reader may see of the history of one kind of record. */
-export type SeenHistory = {
-  subject: string
-  readable: Expression<string> /** Types of events that are passed over. */
-  but: string[]
-}
-
 /** One more event than a record's page shows. */
 export const mostOfRecord = 21
 
-/** The newest events of a record with their payloads, if the record is readable. */
-export async function eventsOfRecord(db: Reader, {subject, readable, but}: SeenHistory, id: string) {
-  const rows = await db
-    .selectFrom('event')
-    .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
-    .selectAll('event')
-    .select('eventPayload.body')
-    .where('event.subject', '=', subject)
-    .where('event.subjectId', '=', id)
-    .where('event.subjectId', 'in', readable)
-    .$if(but.length > 0, (query) => query.where('event.type', 'not in', but))
-    .orderBy('event.id', 'desc')
-    .limit(sql.lit(mostOfRecord))
-    .execute()
-  return rows.map(({body, ...event}) => ({event, payload: body === null ? null : (JSON.parse(body) as Payload)}))
+/** Finds the newest events of a record with their payloads, if it is readable. `but`: types that are passed over. */
+export function eventsOfRecords(subject: string, readable: Expression<string>, but: string[]) {
+  const newest = keptQuery((db, {id}: {id: string}) =>
+    db
+      .selectFrom('event')
+      .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+      .selectAll('event')
+      .select('eventPayload.body')
+      .where('event.subject', '=', subject)
+      .where('event.subjectId', '=', id)
+      .where('event.subjectId', 'in', readable)
+      .$if(but.length > 0, (query) => query.where('event.type', 'not in', but))
+      .orderBy('event.id', 'desc')
+      .limit(sql.lit(mostOfRecord)),
+  )
+  return async (db: Reader, id: string) =>
+    (await newest(db, {id})).map(({body, ...event}) => ({
+      event,
+      payload: body === null ? null : (JSON.parse(body) as Payload),
+    }))
 }
 
 /** Which of these ids belong to readable records with a history, in one query for all kinds. */
