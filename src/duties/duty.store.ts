@@ -48,13 +48,11 @@ export const duties = noun('duty', {
   },
 })
 
-const sentences = (json: string) => (json === '[]' ? null : JSON.parse(json))
-
 export const items = noun('dutyItem', {
   subject: itemSubject,
   event: 'duties.item',
   name: namesFrom('dutyItem', ({code, title}) => `${code} ${title}`),
-  say: {demands: sentences, met: sentences},
+  lists: ['demands', 'met'],
   untold: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId'],
   page: {label: 'dutyItem.one', words: 'dutyItem', href: itemAddress},
 })

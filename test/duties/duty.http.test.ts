@@ -123,6 +123,16 @@ test('an item is done with all its demands and evidence, and open again when tha
   t.deepEqual([page.state, page.evidence[0].reason], ['open', 'หน้าถูกลบ'])
 })
 
+test("an item's history tells its demands in words, and nothing where there are none", async (t) => {
+  const {hr, duty, finish} = await office(t)
+  await finish('ก')
+  const notes = async (code: string) =>
+    (await pageOf(hr, (await duty.item(code)).address)).history.map(({note}: never) => note).join(' · ')
+  t.regex(await notes('ก'), /มีงบประมาณ, มีเป้าหมาย/)
+  t.false((await notes('ก')).includes('['))
+  t.notRegex(await notes('ข'), /ข้อกำหนด/)
+})
+
 test('a withdrawn file no longer opens for those who only read the item', async (t) => {
   const {hr, head, duty} = await office(t)
   const {address} = await duty.item('ก')

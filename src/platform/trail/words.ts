@@ -121,6 +121,10 @@ export function idsIn(fields: Record<string, unknown>): [subject: string, id: st
   })
 }
 
+/** Some stored events hold an empty list as its JSON. */
+const isNothing = (value: unknown): boolean =>
+  Array.isArray(value) ? value.length === 0 : value === null || value === undefined || value === '' || value === '[]'
+
 /** A value as people read it: undefined when there are no words for it, null when there is no value. */
 export function sayValue(
   field: string,
@@ -130,7 +134,7 @@ export function sayValue(
   kind: Worded = {},
 ): string | null | undefined {
   const t = translator(lang)
-  if (value === null || value === undefined || value === '') return null
+  if (isNothing(value)) return null
   if (hasOwn(kind, field, value)) return t(`${kind.words}.${field}.${value}`)
   if (isSealed(field)) return t('trail.sealed')
   if (Array.isArray(value)) return sayList(field, value, lang, names, kind)
