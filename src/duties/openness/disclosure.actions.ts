@@ -1,3 +1,4 @@
+import {hash} from 'node:crypto'
 import type {Reader} from '../../platform/db/database.ts'
 import {filesOfRecords} from '../../platform/files/index.ts'
 import type {Upload} from '../../platform/http/context.ts'
@@ -25,8 +26,16 @@ export async function produce(parts: Parts, db: Reader, item: ItemTable, year: n
   return made
 }
 
+const markOf = (content: Part[]) => hash('sha256', JSON.stringify(content), 'base64url').slice(0, 12)
+
+/** For the form beside a preview, so that nothing goes out that was not shown there. */
+export const seenField = (shown: Part[][]) => ({name: 'seen', value: shown.map(markOf).join(' ')})
+
 /** `met`: the demands that the self-check found met; with all of them the item is done. */
 type Checked = {version: number | null; met: string[]}
+
+/** A program has no preview, and sends no `seen`. */
+type Seen = {seen?: string | null}
 
 async function heldOwn(work: Work, id: string, version: number | null): Promise<ItemTable> {
   const item = await heldItem(work, id, 'keep', version)
@@ -48,20 +57,26 @@ async function putOut(work: Work, item: ItemTable, {url, pages, content}: Editio
 }
 
 /** Keeps a copy of the item's live pages for the public, and makes them its evidence. @throws Refusal */
-export async function publishPages(work: Work, parts: Parts, id: string, {version, met}: Checked): Promise<void> {
+export async function publishPages(work: Work, parts: Parts, id: string, {version, met, seen}: Checked & Seen) {
   const item = await heldOwn(work, id, version)
   const content = await produce(parts, work.db, item, (await dutyById(work.db, item.dutyId)).fiscalYear)
   if (content.length === 0) throw conflict('openness.problem.empty')
+  if (seen && !seen.split(' ').includes(markOf(content))) throw conflict('openness.problem.unseen')
   for (const {name: page, fiscalYear} of content) await addEvidence(work, parts, id, {form: 'page', page, fiscalYear})
   await putOut(work, item, {url: null, pages: content.map(({name}) => name), content}, met)
 }
 
 /** Several that are not public yet, all or none. `checked`: each was found to meet all its demands. */
-export async function publishAll(work: Work, parts: Parts, ids: readonly string[], checked: boolean): Promise<void> {
+export async function publishAll(
+  work: Work,
+  parts: Parts,
+  ids: readonly string[],
+  {checked, ...seen}: Seen & {checked: boolean},
+) {
   for (const id of ids) {
     const item = await heldOwn(work, id, null)
     if ((await latestOf(work.db, id))?.state === 'standing') throw conflict('openness.problem.isPublic')
-    await publishPages(work, parts, id, {version: null, met: JSON.parse(checked ? item.demands : item.met)})
+    await publishPages(work, parts, id, {version: null, ...seen, met: JSON.parse(checked ? item.demands : item.met)})
   }
 }
 

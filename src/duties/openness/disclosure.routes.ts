@@ -18,7 +18,15 @@ import {webAddress} from '../evidence/evidence.routes.ts'
 import {type Opened, reasonField} from '../item/item-form.ts'
 import {doubted, doubtOf} from '../list/doubt.ts'
 import {openedItem} from '../year/opened.ts'
-import {isPictured, produce, publishLink, publishPages, recordScore, withdrawEdition} from './disclosure.actions.ts'
+import {
+  isPictured,
+  produce,
+  publishLink,
+  publishPages,
+  recordScore,
+  seenField,
+  withdrawEdition,
+} from './disclosure.actions.ts'
 import {editionOf, scoresOf} from './disclosure.store.ts'
 import {disclosureAddress, pagesOf} from './disclosure.ts'
 import {measuresOfYear} from './measure/measure.ts'
@@ -100,10 +108,13 @@ const publishing: Form = {
       }))
     const text = t(made.length > 0 ? 'openness.lacksPart' : 'openness.problem.empty')
     const lacks = lacking.length > 0 ? {tone: 'attention', title: null, text, items: lacking} : null
-    return {...checkOf(item), preview: {parts: partsModel(made), lacks}}
+    return {...checkOf(item), preview: {parts: partsModel(made), lacks, hidden: [seenField([made])]}}
   },
   act: (work, {parts, item}, {state}, version) =>
-    publishPages(work, parts, item.id, {version, ...readForm(checkOf(item).input, state.body)}),
+    publishPages(work, parts, item.id, {
+      version,
+      ...readForm(checkOf(item).input.extend({seen: optionalText(20)}), state.body),
+    }),
 }
 
 const linking: Form = {

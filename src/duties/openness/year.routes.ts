@@ -1,7 +1,7 @@
 // All items of a year at once: their addresses and scores, and publishing those that are ready.
 import {z} from 'zod'
 import type {Ctx} from '../../platform/http/context.ts'
-import {choices, flag} from '../../platform/http/fields.ts'
+import {choices, flag, optionalText} from '../../platform/http/fields.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
@@ -15,7 +15,7 @@ import {itemsOf} from '../duty.store.ts'
 import {dutyAddress, type ItemTable, itemAddress} from '../duty.ts'
 import {doubtOf} from '../list/doubt.ts'
 import {openedYear} from '../year/opened.ts'
-import {produce, publishAll} from './disclosure.actions.ts'
+import {produce, publishAll, seenField} from './disclosure.actions.ts'
 import {standingOf} from './disclosure.store.ts'
 import {disclosureAddress, disclosuresAddress, isOwed, openAddress, publicationAddress} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
@@ -31,11 +31,12 @@ export function opennessYearRoutes(router: Routes, parts: Parts): void {
       const input = z.object({
         items: some.refine((codes) => codes.length > 0, 'openness.problem.none'),
         checked: flag(),
+        seen: optionalText(20_000),
       })
-      const {items: codes, checked} = readForm(input, ctx.state.body)
+      const {items: codes, ...given} = readForm(input, ctx.state.body)
       const location = await inWork(parts, callerOf(ctx), async (work) => {
         const ids = (await itemsOf(work.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
-        await publishAll(work, parts, ids, checked)
+        await publishAll(work, parts, ids, given)
         return dutyAddress(duty.id)
       })
       return {location, said: {key: 'openness.said.all', values: {count: codes.length}}}
@@ -69,6 +70,7 @@ async function showReady(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     verb: t('openness.verb.pages'),
     action: ctx.path,
     back: dutyAddress(duty.id),
+    hidden: [seenField(ready.map(({parts}) => parts))],
   }
   // what was withdrawn goes out again only when somebody ticks it
   const values = {items: ready.filter(({latest}) => !latest).map(({item}) => item.code)}

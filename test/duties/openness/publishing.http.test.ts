@@ -66,6 +66,28 @@ test('the public reads a kept copy until a new edition replaces it at the same a
   t.is((await nobody.get(earlier)).status, 303)
 })
 
+test('nothing goes out that the preview did not show', async (t) => {
+  const {hr, nobody, open} = await opened(t)
+  const {address, version} = await open.item('O23')
+  const seenIn = ({text}: Answer) => /name="seen" value="([^"]+)"/.exec(text)?.[1] ?? ''
+  await addMeasure(hr)
+  const forms = [`${address}/disclosure/pages`, `${open.address}/publication`]
+  const send = (form: string, seen: string, items = ['O1', 'O23']) =>
+    hr.post(form, {version: `${version}`, seen, items})
+  for (const [at, form] of forms.entries()) {
+    const seen = seenIn(await hr.get(form))
+    await addMeasure(hr, {title: `มาตรการที่เพิ่ม ${at}`})
+    const refused = await send(form, seen)
+    t.is(refused.status, 409)
+    t.regex(refused.text, new RegExp(`ข้อมูลเปลี่ยนไป.*มาตรการที่เพิ่ม ${at}`, 's'))
+    t.deepEqual((await nobody.getJson('/open')).json().items, [])
+  }
+  const all = `${open.address}/publication`
+  const ready = (await hr.getJson(all)).json().ready.map(({code}: {code: string}) => code)
+  t.is((await send(all, seenIn(await hr.get(all)), ready)).status, 303)
+  t.regex((await nobody.get('/open/2570/O23')).text, /มาตรการที่เพิ่ม 1/)
+})
+
 test('what is withdrawn leaves the public page at once, also in a closed year; earlier years stay', async (t) => {
   const items = ['A', 'B'].map((code) => ({code, title: 'ช่องทาง', due: '04-30', page: 'complaint-channel'}))
   const {hr, head, nobody, open, publish, withdrawal, facts, year} = await opened(t, items)
