@@ -112,6 +112,15 @@ test('it goes from review to the assessor’s score, each step at its stage', as
   t.is(await refused('amendment', {reason: 'แก้'}), 409)
 })
 
+test('whoever signs or prints by the shipped check points is told where they come from', async (t) => {
+  const {parts, hr, governor, step, answer} = await pmqaOffice(t)
+  const {address} = await answer('1.1', all)
+  await step('review')
+  const {id} = await parts.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
+  t.regex((await governor.get(`/decisions/${id}`)).text, /ที่มาของบัญชีรายการ/)
+  t.regex((await hr.get(`${address}/pmqa/print`)).text, /ที่มาของบัญชีรายการ/)
+})
+
 test('evidence withdrawn after approval leaves score and document, and is shown until it is approved anew', async (t) => {
   const office = await pmqaOffice(t)
   const {hr, year, step, answer} = office

@@ -78,6 +78,12 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
   const list = await listed(head)
   t.deepEqual(await offered(head), [])
   t.deepEqual([await list.order(), (await head.get(`${list.address}/destroy`)).status], [409, 409])
+  const {id: memo} = await parts.db
+    .selectFrom('decision')
+    .select('id')
+    .where('matter', '=', 'disposal-list')
+    .executeTakeFirstOrThrow()
+  t.regex((await head.get(`/decisions/${memo}`)).text, /ไม่น้อยกว่า 10 ปี ตามระเบียบ/)
   await list.approve()
   t.deepEqual(await list.destroy(), ['destroyed'])
 

@@ -13,7 +13,7 @@ import {cleanLines} from '../../platform/thai/clean-text.ts'
 import {itemAddress} from '../duty.ts'
 import {drawLive} from '../evidence/live.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
-import {doubted} from '../list/doubt.ts'
+import {doubted, doubtNotes} from '../list/doubt.ts'
 import {openedItem} from '../year/opened.ts'
 import {askedIn, bare, pageChoice, planGap, textProblems, writeAnswer} from './answer.actions.ts'
 import {gapsOf} from './pmqa.page.ts'
@@ -77,8 +77,8 @@ export function answerRoutes(router: Routes, parts: Parts): void {
     },
   })
   router.get(itemWay(':id', 'print'), async (ctx) => {
-    const {standing, asked} = await opened(ctx as Ctx, parts, 'read')
-    await showDocument(ctx as Ctx, parts, 'duties/pmqa/print', itemDocument(standing, asked))
+    const {standing, asked, duty, t} = await opened(ctx as Ctx, parts, 'read')
+    await showDocument(ctx as Ctx, parts, 'duties/pmqa/print', itemDocument(standing, asked), doubtNotes(duty, t))
   })
 }
 

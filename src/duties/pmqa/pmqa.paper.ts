@@ -8,6 +8,7 @@ import {type Translate, translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {dutyById} from '../duty.store.ts'
 import {dutyAddress, dutySubject, itemAddress} from '../duty.ts'
+import {doubtNotes} from '../list/doubt.ts'
 import {decided} from './assessment.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
 import {type AssessmentTable, answerParts, hasReached, profileParts, room, type Staff} from './pmqa.ts'
@@ -132,6 +133,7 @@ export const pmqaPaper: PaperKind = {
   href: dutyAddress,
   printed: pmqaDocument,
   ended: decided,
+  doubt: async (db, id, t) => doubtNotes(await dutyById(db, id), t)[0]?.text,
   async draw(db, id, frozen) {
     const {unitId, fiscalYear} = await dutyById(db, id)
     const [[now, last], {say, said}] = [await twoYears(db, unitId, fiscalYear), namesSaid(frozen)]

@@ -9,7 +9,7 @@ import {idPattern} from '../ids.ts'
 import {panelsOf} from '../panels.ts'
 import {forbidden, invalid, notFound} from '../refusal.ts'
 import {recordSeen} from '../seen.ts'
-import type {Parts, Routes} from '../slice.ts'
+import type {Panel, Parts, Routes} from '../slice.ts'
 import {timelineFor} from '../trail/index.ts'
 import {readableOf, recordKinds} from '../trail/reach.store.ts'
 import {inWork} from '../work.ts'
@@ -31,6 +31,7 @@ import {entitled, entitledSince, entitlement} from './entitled.ts'
 import {inboxRoutes} from './inbox.routes.ts'
 import {waiting} from './inbox.store.ts'
 import {letterheadOf, officeNames} from './office-names.ts'
+import type {PaperKind} from './paper.ts'
 import {paperForm, recallForm, scans} from './paper-form.page.ts'
 import {printPage} from './print.page.ts'
 
@@ -66,6 +67,12 @@ async function paperOf(ctx: Ctx, parts: Parts): Promise<Known> {
   return known
 }
 
+async function besidePaper(ctx: Ctx, parts: Parts, kind: PaperKind, id: string): Promise<Panel[]> {
+  const text = await kind.doubt?.(parts.db, id, wordsFor(ctx))
+  const panels = await panelsOf(parts, ctx.state.caller, {subject: kind.subject, id}, ctx.state.lang)
+  return text ? [{view: 'partials/callout', model: {tone: 'info', title: null, text, items: []}}, ...panels] : panels
+}
+
 async function showPaper(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const {caller, lang} = ctx.state
   const t = wordsFor(ctx)
@@ -92,10 +99,7 @@ async function showPaper(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
       subjectHref:
         kind && subjects && (await isAbout(parts.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
       files: decision.readable ? await filesFor(parts, 'Decision', decision.id, t) : [],
-      panels:
-        kind && decision.state === 'open'
-          ? await panelsOf(parts, caller, {subject: kind.subject, id: decision.subjectId}, lang)
-          : [],
+      panels: kind && decision.state === 'open' ? await besidePaper(ctx, parts, kind, decision.subjectId) : [],
       since: await sinceDecided(ctx, parts, decision),
       history: await timelineFor(parts, caller, 'Decision', decision.id, lang),
       given,

@@ -106,6 +106,8 @@ export type PaperKind = {
   isSecret?(db: Reader, subjectId: string): Promise<boolean>
   /** Its print page, which is kept when the paper is approved or noted. */
   printed?: PaperForm
+  /** How certain the law is that it rests on. It stands beside the paper while that waits, and is not signed. */
+  doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** What has changed in the record since the paper was approved or noted. It stands beside the paper. */
   since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
   /** Brings the record into the state that follows from the decision. */

@@ -10,6 +10,7 @@ import {
   disposalSubject,
   keptUntil,
   type LineTable,
+  leastInWords,
   listNumber,
 } from './retention.ts'
 
@@ -49,6 +50,7 @@ export const proposedList: PaperKind = {
     },
   ],
   href: disposalAddress,
+  doubt: async (_db, _id, t) => leastInWords(t),
   async draw(db, id) {
     const list = await disposalById(db, id)
     if (!list) return null
