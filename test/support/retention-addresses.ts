@@ -1,7 +1,7 @@
 import type {May} from './addresses.ts'
 
 const sets: May = ['privacy-officer']
-const lists: May = ['privacy-officer', 'centre-head']
+const lists: May = ['privacy-officer', 'centre-head', 'hr-head', 'chief-auditor']
 const knows: May = [...lists, 'governor', 'deputy-governor', 'head-of-office']
 
 const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
