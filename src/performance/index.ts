@@ -16,7 +16,7 @@ import {judgedAppraisal} from './calibration/judged/index.ts'
 import {indicatorsAddress} from './indicator/result.ts'
 import {appraisalsAddress, roundMatter, roundSubject} from './round/round.ts'
 
-export {gapsIn, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
+export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorAddress} from './indicator/result.ts'
 
@@ -42,6 +42,7 @@ export const performance: Slice = {
   records: {...agreementRecords, ...appraisalRecords},
   tables: {agreement: later(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
   judged: [judgedAgreement, judgedAppraisal],
+  disposes: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
   offers: {Agreement: offeredAgreements},
   calendar: {entries: later(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),

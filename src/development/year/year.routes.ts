@@ -106,7 +106,7 @@ async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
     measures: t('development.measure.own', figures.measures),
     aims: plan?.aims ?? null,
     needs: needs && {
-      lead: t(`development.needs.${needs.appraised > 0 ? 'lead' : 'none'}`, {
+      lead: t(`development.needs.${needs.gone ? 'gone' : needs.appraised > 0 ? 'lead' : 'none'}`, {
         year: needs.from,
         count: needs.appraised,
         least: needs.least,

@@ -1,6 +1,6 @@
 // The counts of a year: needs, courses, plans, and the hours in people's files.
 import type {Expression} from 'kysely'
-import {gapsIn, toldAppraisals, wishesIn} from '../../performance/index.ts'
+import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '../../performance/index.ts'
 import {leftService} from '../../personnel/index.ts'
 import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
@@ -25,7 +25,8 @@ export const yearPlanOf = (db: Reader, {unitId, fiscalYear}: Year) =>
 
 /**
  * The needs of a year come from each person's last appraisal of the year before; in an office's first year with
- * appraisals, from those of the year itself. People who have left are not counted.
+ * appraisals, from those of the year itself. People who have left are not counted, and nobody is once a round of that
+ * year is destroyed.
  */
 export async function needsOf(db: Reader, ability: Ability | null, year: Year, today: Day) {
   const toldIn = (fiscalYear: number) =>
@@ -36,7 +37,7 @@ export async function needsOf(db: Reader, ability: Ability | null, year: Year, t
     .select('appraisal.id')
     .limit(1)
     .executeTakeFirst()
-  const from = year.fiscalYear - (hasEarlier ? 1 : 0)
+  const from = year.fiscalYear - (hasEarlier || (await hasDestroyedRound(db, year.fiscalYear - 1)) ? 1 : 0)
   const forms = toldIn(from).where(({not, exists, selectFrom}) =>
     not(
       exists(
@@ -51,6 +52,7 @@ export async function needsOf(db: Reader, ability: Ability | null, year: Year, t
     ),
   )
   const least = await readSetting(db, 'development.gapBelow', today)
+  if (await hasDestroyedRound(db, from)) return {from, least, gone: true, appraised: 0, gaps: [], all: []}
   const [all, gaps, wishes] = await Promise.all([
     forms.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
     gapsIn(forms, least).select(['appraisalItem.name as need', 'appraisal.officialId']).execute(),

@@ -3,7 +3,7 @@ import type {ConditionSource} from '../../platform/access/conditions.ts'
 import type {Office} from '../../platform/access/mandate.ts'
 import type {AppraisalState, RoundState} from './tables.ts'
 
-const publicStates: RoundState[] = ['announced', 'open', 'told']
+const publicStates: RoundState[] = ['announced', 'open', 'told', 'destroyed']
 const afterScoring: AppraisalState[] = ['scored', 'forwarded', 'reviewed', 'told', 'acknowledged']
 const afterForwarding = afterScoring.slice(1)
 const underReview: AppraisalState[] = ['scored', 'forwarded']

@@ -94,7 +94,7 @@ async function followRegister(
   }
   const known = new Map((await formsOfRound(work.db, round.id)).map((form) => [form.officialId, form]))
   const stored = Map.groupBy(await sharesOfRound(work.db, round.id), ({appraisalId}) => appraisalId)
-  const elsewhere = await appraisedElsewhere(work.db, round)
+  const isElsewhere = await appraisedElsewhere(work.db, round)
   const fresh: NewForms = {forms: [], shares: [], items: []}
   const add = (parts: ReturnType<typeof newShare>[]) => {
     fresh.shares.push(...parts.map(({row}) => row))
@@ -111,7 +111,7 @@ async function followRegister(
       add(parts)
       continue
     }
-    const made = elsewhere.has(person.id) ? null : newForm(making, person, wanted)
+    const made = isElsewhere(person.id) ? null : newForm(making, person, wanted)
     if (!made) continue
     fresh.forms.push(made.form)
     add(made.parts)

@@ -28,17 +28,22 @@ export const formsOfRound = (db: Reader, roundId: string): Promise<AppraisalTabl
 
 type Period = {id: string; startsOn: string; endsOn: string}
 
-/** Who has a form for the same time in another round: one person has one appraisal for one period. */
-export async function appraisedElsewhere(db: Reader, {id, startsOn, endsOn}: Period): Promise<Set<string>> {
+/**
+ * Whether somebody has a form for the same time in another round: one person has one appraisal for one period. In a
+ * round that is destroyed anybody may have had one.
+ */
+export async function appraisedElsewhere(db: Reader, {id, startsOn, endsOn}: Period) {
   const rows = await db
-    .selectFrom('appraisal')
-    .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
-    .select('appraisal.officialId')
+    .selectFrom('appraisalRound')
+    .leftJoin('appraisal', 'appraisal.roundId', 'appraisalRound.id')
+    .select(['appraisal.officialId', 'appraisalRound.destroyedOn'])
     .where('appraisalRound.id', '<>', id)
     .where('appraisalRound.startsOn', '<=', endsOn)
     .where('appraisalRound.endsOn', '>=', startsOn)
     .execute()
-  return new Set(rows.map(({officialId}) => officialId))
+  const appraised = new Set(rows.map(({officialId}) => officialId))
+  const isUnknown = rows.some(({destroyedOn}) => destroyedOn !== null)
+  return (officialId: string): boolean => isUnknown || appraised.has(officialId)
 }
 
 export const sharesOfRound = (db: Reader, roundId: string): Promise<AppraisalShareTable[]> =>

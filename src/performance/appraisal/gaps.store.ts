@@ -15,6 +15,11 @@ export const toldAppraisals = (db: Reader, ability: Ability | null) =>
     .where('appraisal.state', 'in', ['told', 'acknowledged'])
     .$if(ability !== null, (all) => all.where(visible(ability as Ability, 'read', resultSubject, 'appraisal')))
 
+export async function hasDestroyedRound(db: Reader, fiscalYear: number): Promise<boolean> {
+  const rounds = db.selectFrom('appraisalRound').select('id').where('fiscalYear', '=', fiscalYear)
+  return (await rounds.where('state', '=', 'destroyed').executeTakeFirst()) !== undefined
+}
+
 export type ToldAppraisals = ReturnType<typeof toldAppraisals>
 
 /**

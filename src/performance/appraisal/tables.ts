@@ -18,8 +18,9 @@ type Recorded = {recordedAt: string; recordedByName: string}
 /**
  * 'announced': decided and published. 'open': everybody in it has a form, and somebody has yet to be told their result.
  * 'told': everybody has been told. `toldOn` is the day on which the first results were told.
+ * 'destroyed': by a disposal list, with all its forms.
  */
-export type RoundState = 'draft' | 'proposed' | 'approved' | 'announced' | 'open' | 'told'
+export type RoundState = 'draft' | 'proposed' | 'approved' | 'announced' | 'open' | 'told' | 'destroyed'
 
 /**
  * A round, with the rules that the province announces before it begins. Weights are hundredths of a percent (7000 is 70
@@ -52,6 +53,7 @@ export type AppraisalRoundTable = Recorded & {
   announcementNumber: string | null
   openedAt: string | null
   toldOn: string | null
+  destroyedOn: string | null
   version: number
 }
 

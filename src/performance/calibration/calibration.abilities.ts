@@ -17,7 +17,7 @@ export const calibrationAbilities: DefineAbilities = ({actor, allow, has, units}
   const followers = ['agency-hr-clerk', 'unit-head'] as const
   if (has(...followers)) {
     allow('follow', 'Appraisal', {unitId: {$in: units(...followers)}})
-    allow('read', 'AppraisalRound', {state: {$in: ['announced', 'open', 'told']}})
+    allow('read', 'AppraisalRound', {state: {$in: ['announced', 'open', 'told', 'destroyed']}})
   }
   if (has('governor')) {
     allow('calibrate', 'Appraisal', {unitId: {$in: units('governor')}})

@@ -38,5 +38,5 @@ export const announcement: PaperForm = {
     const name = await letterheadOf(parts, db, round.unitId)
     return {model, named: [{kind: 'Unit', id: round.unitId, name}]}
   },
-  unkept: unkeptIn('appraisal-announcement', 'appraisalRound', 'announcedOn'),
+  unkept: unkeptIn('appraisal-announcement', 'appraisalRound', 'announcedOn', {state: ['announced', 'open', 'told']}),
 }

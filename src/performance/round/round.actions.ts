@@ -35,7 +35,9 @@ export async function makeRounds(work: Work, {unitId, fiscalYear}: Made): Promis
           ),
       )
       .map((period): Given<'appraisalRound'> => {
-        const earlier = there.find((each) => each.staffKind === staffKind && each.startsOn < period.startsOn)
+        const earlier = there.find(
+          (each) => each.staffKind === staffKind && each.startsOn < period.startsOn && !each.destroyedOn,
+        )
         return {
           unitId,
           staffKind,

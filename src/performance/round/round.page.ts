@@ -14,6 +14,7 @@ import {
   bandsOf,
   competenciesIn,
   roundAddress,
+  roundCode,
   roundName,
   roundSubject,
   roundTones,
@@ -214,5 +215,6 @@ function factsOf(round: RoundRow, {t}: PageReader, long: (day: string) => string
     fact('lateLimit', round.lateLimit === null ? null : t('appraisalRound.times', {count: round.lateLimit})),
     fact('announcedOn', round.announcedOn && long(round.announcedOn), round.announcementNumber),
     ...(['agreedBy', 'scoredBy', 'reviewedBy', 'acknowledgedBy'] as const).map((name) => fact(name, long(round[name]))),
+    fact('code', roundCode(round)),
   ]
 }

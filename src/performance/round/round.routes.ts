@@ -1,5 +1,6 @@
 import {can, canSome} from '../../platform/access/ability.ts'
 import {decisionAddress, proposal, stateBadge} from '../../platform/decision/index.ts'
+import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {actionRoute, callerOf, changing, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
@@ -30,6 +31,7 @@ import {
   newRounds,
   publication,
   roundAddress,
+  roundName,
   roundStep,
   roundSubject,
   roundsAddress,
@@ -81,12 +83,18 @@ export function roundRoutes(router: Routes, parts: Parts): void {
   actionRoute(router, `${one}/results`, (ctx) => change(ctx, parts, 'told', tellResults))
 }
 
-/** The round in the address. @throws Refusal not-found, also if the reader may not see it */
-export async function roundOf(ctx: Ctx, parts: Parts): Promise<RoundRow> {
+async function roundOrRest(ctx: Ctx, parts: Parts): Promise<RoundRow> {
   const {id = ''} = ctx.params
   const row = idPattern.test(id) ? await visibleRound(parts.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
+}
+
+/** The round in the address. @throws Refusal not-found, also if the reader may not see it, or it is destroyed */
+export async function roundOf(ctx: Ctx, parts: Parts): Promise<RoundRow> {
+  const round = await roundOrRest(ctx, parts)
+  if (round.destroyedOn) throw notFound()
+  return round
 }
 
 async function showRounds(ctx: Ctx, parts: Parts): Promise<void> {
@@ -122,8 +130,13 @@ async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
 }
 
 async function showRound(ctx: Ctx, parts: Parts): Promise<void> {
-  const round = await roundOf(ctx, parts)
+  const round = await roundOrRest(ctx, parts)
   const reader = readerOf(ctx, parts)
+  const {id, destroyedOn} = round
+  if (destroyedOn) {
+    const above = [{label: reader.t('appraisalRound.many'), href: appraisalsAddress}]
+    return showDestroyed(ctx, parts, {subject: roundSubject, id, title: roundName(round, reader), above, destroyedOn})
+  }
   const keeps = keepsRound(reader.ability, round)
   const without = keeps ? await withoutAssessor(parts.db, reader.ability, round.id) : []
   const papers = keeps ? await papersOf(parts.db, reader.ability, roundSubject, round.id) : []

@@ -35,6 +35,7 @@ export const roundTones = {
   announced: 'info',
   open: 'attention',
   told: 'good',
+  destroyed: 'neutral',
 } as const satisfies Record<RoundState, string>
 
 export const schemeOf = ({staffKind, startsOn}: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn'>): Scheme =>
@@ -49,6 +50,10 @@ export const roundName = (round: Named, {t}: {t: Translate}): string =>
     number: round.number,
     year: round.fiscalYear,
   })
+
+/** For disposal lists and holds. Its end tells apart the rounds of several units and kinds of staff. */
+export const roundCode = ({id, number, fiscalYear}: Pick<AppraisalRoundTable, 'id' | 'number' | 'fiscalYear'>) =>
+  `${number}/${fiscalYear}-${id.slice(-8)}`
 
 export const bandsOf = ({bands}: Pick<AppraisalRoundTable, 'bands'>): Band[] => JSON.parse(bands) as Band[]
 

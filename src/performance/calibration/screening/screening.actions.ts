@@ -60,6 +60,7 @@ async function screeningFor(work: Work, roundId: string): Promise<AppraisalScree
 export async function recordOpinion(work: Work, roundId: string, given: OpinionInput): Promise<void> {
   const screening = await screeningFor(work, roundId)
   const round = await rounds.locked(work, roundId, null)
+  if (round.destroyedOn) throw notFound()
   const meeting = (await meetingsHeld(work.db, screening.committeeId)).find(({id}) => id === given.meetingId)
   if (!meeting) throw invalidField('meetingId', 'form.choiceUnknown')
   if (given.form !== null && !(await nameOnForm(work.db, roundId, given.form)))
