@@ -30,7 +30,10 @@ export const privacy: Slice = {
   tasks: later(async () => (await import('./my-work.ts')).privacyTasks),
   panels: async (_parts, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownWays(id)}] : [],
-  disposes: {'data-request': async () => (await import('./request/disposable.store.ts')).disposableRequests},
+  disposes: {
+    'data-request': async () => (await import('./request/disposable.store.ts')).disposableRequests,
+    'data-breach': async () => (await import('./breach/disposable.store.ts')).disposableBreaches,
+  },
   live: {
     'processing-record': later(async () => (await import('./live.store.ts')).processingRecord),
     'privacy-report': later(async () => (await import('./live.store.ts')).privacyReport),

@@ -15,6 +15,8 @@ function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
   const all = anyTable(db)
     .selectFrom(table as 'any')
     .selectAll()
+    // without its reasons for a delay, a breach that is destroyed would be judged wrongly
+    .$if(table === 'dataBreach', (rows) => rows.where('destroyedOn', 'is', null))
     .orderBy('id')
   const some =
     'ids' in which

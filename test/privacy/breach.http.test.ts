@@ -57,6 +57,7 @@ test('a breach is notified in time with what is known, supplemented, and told to
   t.is((await guardian.postJson(`${address}/facts`, {...whole, version: 1})).status, 409)
   const changed = await guardian.postJson(`${address}/facts`, {...whole, risk: 'high', knownOn: '6/1/2570', version: 2})
   t.is(changed.json().cards[0].facts[0].value, '4 ม.ค. 2570 14:30 น.')
+  t.regex(changed.json().callout.items[0].text, /ครบแล้ว โปรดแจ้งเพิ่มเติม/)
   const first = sheetOf(await guardian.get(`${address}/papers/notice`))
   t.notRegex(first, /เรียกคืนแล้ว|ตามที่จังหวัดได้แจ้ง/)
   await guardian.postJson(`${address}/supplement`, {lastSentOn: '9/1/2570'})

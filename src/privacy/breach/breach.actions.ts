@@ -18,7 +18,7 @@ export async function recordBreach(work: Work, parts: Parts, body: Sent['body'])
 export async function takeStep(work: Work, parts: Parts, id: string, name: StepName, sent: Sent): Promise<void> {
   const {action, offered, take} = steps[name]
   const row = await breaches.held(work, id, action, null)
-  if (!offered(row)) throw conflict('dataBreach.problem.notNow')
+  if (row.destroyedOn || !offered(row)) throw conflict('dataBreach.problem.notNow')
   if (action === 'keep' && sent.body.version !== undefined) assertUnchanged(row, Number(sent.body.version))
   await take(work, parts, row, sent)
 }

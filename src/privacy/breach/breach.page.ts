@@ -10,6 +10,7 @@ import {breaches} from './breach.store.ts'
 import {
   type BreachTable,
   breachAddress,
+  breachCode,
   breachesAddress,
   breachSubject,
   owed,
@@ -57,9 +58,10 @@ async function calloutOf(row: BreachTable, parts: Parts, t: Translate) {
   const missing = partsMissing(row).map((part) =>
     t(`dataBreach.field.${part === 'nature' && lacksOnlyNumber ? 'persons' : part}`),
   )
+  const lacking = partsUnwritten(row).length === 0 ? 'written' : row.notifiedAt ? 'lacked' : 'lacks'
   const texts = [
     open.includes('notice') && t(late ? 'dataBreach.wasDue' : 'dataBreach.due', {at: row.dueAt, day: lastDay}),
-    missing.length > 0 && t(row.notifiedAt ? 'dataBreach.lacked' : 'dataBreach.lacks', {parts: missing.join(', ')}),
+    missing.length > 0 && t(`dataBreach.${lacking}`, {parts: missing.join(', ')}),
     open.includes('telling') && t('dataBreach.toTell'),
   ]
   return {
@@ -106,7 +108,13 @@ export async function breachPage(parts: Parts, row: BreachTable, ability: Abilit
       ...(row.toldOn ? [paper('telling', 'telling')] : []),
     ],
     cards: [
-      card('what', {knownAt: at(row.knownAt), kinds, risk: t(`dataBreach.risk.${row.risk}`), riskReason}),
+      card('what', {
+        knownAt: at(row.knownAt),
+        kinds,
+        risk: t(`dataBreach.risk.${row.risk}`),
+        riskReason,
+        code: breachCode(row.id),
+      }),
       card('notice', {nature, persons: row.persons?.toLocaleString('en') ?? null, contact, effects, measures}),
       card('sent', {notifiedAt: at(row.notifiedAt), lastSentOn: day(row.lastSentOn), letter, lateReason}),
       card('told', {toldOn: day(row.toldOn), toldHow, remedy}),

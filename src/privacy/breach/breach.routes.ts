@@ -1,4 +1,5 @@
 import {canSome} from '../../platform/access/ability.ts'
+import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import {filesFor, uploadsOf} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -20,11 +21,18 @@ import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
 import {noticePaper, tellingPaper} from './breach.papers.ts'
 import {factFields, type StepName, stepNames, steps} from './breach.steps.ts'
 import {breaches} from './breach.store.ts'
-import {breachAddress, breachesAddress, breachSubject} from './breach.ts'
+import {breachAddress, breachCode, breachesAddress, breachSubject} from './breach.ts'
 
 const one = breachAddress(':id')
 
-const opened = opening(breaches, breachSubject)
+const openedOrRest = opening(breaches, breachSubject)
+
+/** A breach that is destroyed has neither steps nor papers. */
+async function opened(ctx: Ctx, parts: Parts, action?: string) {
+  const row = await openedOrRest(ctx, parts, action)
+  if (row.destroyedOn) throw notFound()
+  return row
+}
 
 function stepOf(ctx: Ctx): StepName {
   const name = stepNames.find((each) => each === ctx.params.step)
@@ -124,7 +132,13 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
 }
 
 async function showBreach(ctx: Ctx, parts: Parts): Promise<void> {
-  const [row, {caller, lang}] = [await opened(ctx, parts), ctx.state]
+  const [row, {caller, lang}] = [await openedOrRest(ctx, parts), ctx.state]
+  const {id, destroyedOn} = row
+  if (destroyedOn) {
+    const t = wordsFor(ctx)
+    const title = `${t('dataBreach.one')} ${breachCode(id)}`
+    return showDestroyed(ctx, parts, {subject: breachSubject, id, title, above: breachCrumbs(t), destroyedOn})
+  }
   const [page, files, panels, history] = await Promise.all([
     breachPage(parts, row, caller.ability, lang),
     filesFor(parts, breachSubject, row.id, wordsFor(ctx)),

@@ -29,6 +29,7 @@ export type BreachTable = Recorded & {
   toldOn: Day | null
   toldHow: string | null
   remedy: string | null
+  destroyedOn: Day | null
 }
 
 declare module '../../platform/db/database.ts' {
@@ -40,6 +41,9 @@ declare module '../../platform/db/database.ts' {
 export const breachSubject = 'DataBreach'
 export const breachesAddress = `${privacyAddress}/breaches`
 export const breachAddress = (id: string): string => `${breachesAddress}/${id}`
+
+/** For disposal lists and holds, which name nobody. */
+export const breachCode = (id: string): string => id.slice(-8)
 
 export const hourMs = 3_600_000
 export const hoursLater = (instant: string, hours: number): string =>
