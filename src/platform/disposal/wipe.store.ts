@@ -68,3 +68,10 @@ async function wipeSome(work: Work, subject: string, ids: string[]): Promise<voi
   await inBatches(papers, (some) => db.deleteFrom('issuedPaper').where('id', 'in', some).execute())
   await inBatches(payloads, (some) => db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
 }
+
+/** For a row that has no history of its own: deletes the payloads of these events of another's. */
+export async function wipePayloads(work: Work, ids: string[]): Promise<void> {
+  for (const subjectId of ids) work.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
+  await work.flush()
+  await inBatches(ids, (some) => work.db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
+}
