@@ -105,6 +105,10 @@ export const integrity: Slice = {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyPaper,
   },
+  disposes: {
+    gift: async () => (await import('./gift/disposable.store.ts')).disposableGifts,
+    interest: async () => (await import('./interest/disposable.store.ts')).disposableInterests,
+  },
   tiedTo: later(async () => (await import('./interest/tied.ts')).tiedByGiftOrInterest),
   async panels(parts, caller, of, lang) {
     if (of.subject === 'Official') return interestsPanel(parts, caller, of, lang)

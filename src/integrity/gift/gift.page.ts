@@ -30,7 +30,9 @@ function badgeOf({state, ofGovernor, sentUpOn, outcome, ruling}: GiftTable, t: T
   return {tone: state === 'decided' ? 'attention' : 'info', label: t(`gift.stands.${stands}`)}
 }
 
-export function giftsPage(rows: readonly GiftTable[], year: number, years: number[], reader: PageReader) {
+type Years = {year: number; years: number[]; deleted: number}
+
+export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Years, reader: PageReader) {
   const {lang, t} = reader
   const place = {
     title: t('gift.many'),
@@ -46,7 +48,7 @@ export function giftsPage(rows: readonly GiftTable[], year: number, years: numbe
         href: `${giftsAddress}?year=${each}`,
         icon: 'calendar',
       })),
-    empty: {why: t('gift.none'), todo: null, action: null},
+    empty: {why: t(deleted > 0 ? 'gift.deleted' : 'gift.none', {count: deleted}), todo: null, action: null},
   }
   const items = rows.map((gift) => {
     const {id, reporter, giver, receivedOn, amount} = gift

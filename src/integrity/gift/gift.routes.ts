@@ -1,5 +1,8 @@
+import {provinceUnit} from '../../compliance/index.ts'
 import {can, canSome} from '../../platform/access/ability.ts'
 import {officeNames, postOf} from '../../platform/decision/index.ts'
+import {showDeleted} from '../../platform/disposal/deleted.page.ts'
+import {deletedOfYear} from '../../platform/disposal/deleted.store.ts'
 import {showDocument} from '../../platform/documents/index.ts'
 import {filesFor} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -16,7 +19,7 @@ import {inWork} from '../../platform/work.ts'
 import {recordFormRoutes, rowAsked, typedDay} from '../record-form.ts'
 import {correctGift, giftForms, isChangeable, reportGift} from './gift.actions.ts'
 import {giftPage, giftSheet, giftsPage, type PageReader} from './gift.page.ts'
-import {firstGiftOn, giftsListed} from './gift.store.ts'
+import {firstGiftOn, gifts, giftsListed} from './gift.store.ts'
 import {giftAddress, giftSubject, giftsAddress} from './gift.ts'
 import {giftLaw} from './law.ts'
 import {agencyOptions, reportFields, reportValues} from './report.ts'
@@ -63,12 +66,14 @@ async function showGifts(ctx: Ctx, parts: Parts): Promise<void> {
   const years = Array.from({length: now - first + 1}, (_, back) => now - back)
   const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
   const rows = await giftsListed(parts.db, reader.ability, year)
-  show(ctx, parts, 'integrity/gift/list', giftsPage(rows, year, years, reader))
+  const deleted = await deletedOfYear(parts.db, giftSubject, (await provinceUnit(parts.db)) ?? '', year)
+  show(ctx, parts, 'integrity/gift/list', giftsPage(rows, {year, years, deleted}, reader))
 }
 
 async function showGift(ctx: Ctx, parts: Parts): Promise<void> {
   const [{caller, lang}, reader] = [ctx.state, readerOf(ctx)]
-  const gift = await rowAsked(giftForms, ctx, parts)
+  const gift = await gifts.one(parts.db, caller.ability, String(ctx.params.id))
+  if (!gift) return showDeleted(ctx, parts, giftSubject, {label: reader.t('gift.many'), href: giftsAddress})
   const agency = gift.agencyId && (await officeNames(parts, parts.db, gift.agencyId)).unit
   show(ctx, parts, 'integrity/gift/show', {
     ...giftPage(gift, agency, reader),

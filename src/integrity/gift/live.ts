@@ -1,9 +1,10 @@
 // The policy and the gifts of a year as everybody may read them: no name, no giver, no single gift.
+import {deletedOfYear} from '../../platform/disposal/deleted.store.ts'
 import type {LivePage} from '../../platform/live-page.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
 import {giftsOfYear} from './gift.store.ts'
-import {givers, outcomes} from './gift.ts'
+import {giftSubject, givers, outcomes} from './gift.ts'
 import {giftLaw} from './law.ts'
 import {paragraphsOf, policyTitle} from './policy.paper.ts'
 import {policiesDeclared} from './policy.store.ts'
@@ -35,12 +36,15 @@ export const reportPage: LivePage = async ({db, provinceId, fiscalYear, on, t}) 
   if (on < from) return null
   const all = await giftsOfYear(db, provinceId, fiscalYear)
   const period = `ปีงบประมาณ พ.ศ. ${fiscalYear} ตั้งแต่วันที่ ${long(from)} ถึงวันที่ ${long(on < end ? on : end)}`
+  const deleted = await deletedOfYear(db, giftSubject, provinceId, fiscalYear)
+  const told = {text: `${period} มีรายงานการรับของขวัญและของกำนัล ${all.length + deleted} ครั้ง`}
+  if (deleted > 0) return [told, {text: t('gift.deleted', {count: deleted})}]
   if (all.length === 0) return [{text: `${period} ไม่มีรายงานการรับของขวัญและของกำนัล`}]
   const row = (label: string, is: (gift: GiftTable) => boolean) => [label, String(all.filter(is).length || 'ไม่มี')]
   const byOutcome = outcomes.map((each) => row(t(`gift.outcome.${each}`), ({outcome}) => outcome === each))
   const byGiver = givers.map((each) => row(t(`gift.giverIs.${each}`), ({giverIs}) => giverIs === each))
   return [
-    {text: `${period} มีรายงานการรับของขวัญและของกำนัล ${all.length} ครั้ง`},
+    told,
     {
       table: {
         head: ['การดำเนินการ', 'จำนวน (ครั้ง)'],

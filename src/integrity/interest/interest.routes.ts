@@ -1,5 +1,7 @@
 import {directoryFor} from '../../personnel/index.ts'
 import {can, canSome} from '../../platform/access/ability.ts'
+import {showDeleted} from '../../platform/disposal/deleted.page.ts'
+import {deletedById} from '../../platform/disposal/deleted.store.ts'
 import {filesFor} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {fieldsIn, optionsOf} from '../../platform/http/form.ts'
@@ -33,7 +35,7 @@ import {
 
 export function interestRoutes(router: Routes, parts: Parts): void {
   router.get(interestsAddress, (ctx) => showList(ctx as Ctx, parts))
-  router.get(interestsOfAddress(':id'), (ctx) => showInterests(ctx as Ctx, parts, String(ctx.params.id)))
+  router.get(interestsOfAddress(':id'), (ctx) => showAsked(ctx as Ctx, parts))
   formRoute(router, {
     path: `${interestsOfAddress(':id')}/new`,
     show: (ctx, given) => showForm(ctx, parts, given),
@@ -72,6 +74,14 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     .filter((id) => !changes.some(({officialId}) => officialId === id))
   const names = await interests.names(db, ['', ...new Set(others)], reader.lang)
   show(ctx, parts, 'list', listOfPostChanges({changes, interests: all, names, ownId}, reader))
+}
+
+/** The address names an official or, as on a disposal list, one of his interests. */
+async function showAsked(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability, t}, id] = [readerOf(ctx), String(ctx.params.id)]
+  if (await deletedById(parts.db, interestSubject, id))
+    return showDeleted(ctx, parts, interestSubject, {label: t('interest.many'), href: interestsAddress})
+  await showInterests(ctx, parts, (await interests.one(parts.db, ability, id))?.officialId ?? id)
 }
 
 async function showInterests(ctx: Ctx, parts: Parts, officialId: string): Promise<void> {
