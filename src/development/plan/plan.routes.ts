@@ -1,4 +1,6 @@
 import {can} from '../../platform/access/ability.ts'
+import {showDeleted} from '../../platform/disposal/deleted.page.ts'
+import {deletedOfYear} from '../../platform/disposal/deleted.store.ts'
 import {showDocument} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {type FieldDefinition, type FormValues, fieldsIn, optionsOf} from '../../platform/http/form.ts'
@@ -105,7 +107,10 @@ export function planRoutes(router: Routes, parts: Parts): void {
     return {location: await inWork(parts, callerOf(ctx), begin), said: {key: 'individualPlan.said.begun'}}
   })
   router.get(one, async (ctx) => {
-    const [plan, {caller, lang}] = [await openPlan(ctx as Ctx, parts), (ctx as Ctx).state]
+    const {caller, lang} = (ctx as Ctx).state
+    const plan = await it.plans.one(parts.db, caller.ability, String(ctx.params.id))
+    const above = {label: wordsFor(ctx as Ctx)('individualPlan.one'), href: it.plansAddress}
+    if (!plan) return showDeleted(ctx as Ctx, parts, it.planSubject, above)
     const [page, {events, all}] = await Promise.all([
       planPage(parts.db, plan, readingOf(ctx as Ctx, parts)),
       timelineFor(parts, caller, it.planSubject, plan.id, lang),
@@ -154,13 +159,14 @@ export function planRoutes(router: Routes, parts: Parts): void {
 const perPage = 100
 
 async function showList(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{fiscalYear}, {ability, t, today}] = [await yearAsked(ctx, parts), readingOf(ctx, parts)]
+  const [{unitId, fiscalYear}, {ability, t, today}] = [await yearAsked(ctx, parts), readingOf(ctx, parts)]
   if (!it.mayListPlans(ability)) throw notFound()
   const {officialId} = ctx.state.caller.actor
   const from = Number(/^\d{1,6}$/.exec(queryOf(ctx).from ?? '')?.[0] ?? 0)
-  const [rows, own] = await Promise.all([
+  const [rows, own, deleted] = await Promise.all([
     plansOfYear(parts.db, ability, fiscalYear, from, perPage + 1),
     officialId === null ? undefined : planOfYear(parts.db, officialId, fiscalYear),
+    deletedOfYear(parts.db, it.planSubject, unitId, fiscalYear),
   ])
   const address = yearAddress(fiscalYear, '/plans')
   const [first, next] = [from > 0 ? address : null, rows.length > perPage ? `${address}&from=${from + perPage}` : null]
@@ -174,7 +180,10 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     own: own ? it.planAddress(own.id) : null,
     begin: officialId !== null && !own && fiscalYear === fiscalYearOf(today) ? confirmButton(begin, t) : null,
     pager: {more: Boolean(first ?? next), first, next},
-    empty: {why: t('individualPlan.none'), todo: t('individualPlan.noneTodo'), action: null},
+    empty:
+      deleted > 0
+        ? {why: t('disposal.uncounted', {count: deleted}), todo: null, action: null}
+        : {why: t('individualPlan.none'), todo: t('individualPlan.noneTodo'), action: null},
   }
   const items = rows.slice(0, perPage).map((row) => ({
     href: it.planAddress(row.id),

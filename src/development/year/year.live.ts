@@ -57,8 +57,8 @@ export const planPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on
 
 export const reportPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
   const figures = await figuresOf(db, {unitId, fiscalYear}, on)
-  const {plan, courses, measures, staff, developed, reached, plans, spent} = figures
-  if (!courses.some(({state}) => state === 'held') && plans.agreed === 0) return null
+  const {plan, courses, measures, staff, developed, reached, plans, spent, deleted} = figures
+  if (!courses.some(({state}) => state === 'held') && plans.agreed + deleted === 0) return null
   const rows = courses.map((it) => [
     it.title,
     `${periodOf(it, 'th')} (${t(`course.state.${it.state}`)})`,
@@ -73,6 +73,7 @@ export const reportPage: LivePage = async ({db, provinceId: unitId, fiscalYear, 
     },
     ...(rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : []),
     {heading: t('individualPlan.one'), text: t('development.paper.plans', plans)},
+    ...(deleted > 0 ? [{text: t('disposal.uncounted', {count: deleted})}] : []),
     {
       heading: t('development.field.budget'),
       text: t(`development.paper.${plan ? 'spentOf' : 'spent'}`, {spent, budget: plan?.budget ?? 0}),

@@ -66,7 +66,11 @@ function tilesOf(figures: Figures, t: Translate) {
     tile('allotted', formatBaht(allotted), beyond(allotted), over(allotted) ? 'attention' : 'neutral'),
     tile('spent', formatBaht(spent), beyond(spent), over(spent) ? 'attention' : 'neutral'),
     tile('reached', reached.toLocaleString('en'), t('development.ofStaff', {staff})),
-    tile('plans', plans.agreed.toLocaleString('en'), t('development.ofPlans', {all: plans.all})),
+    tile(
+      'plans',
+      plans.agreed.toLocaleString('en'),
+      t(figures.deleted > 0 ? 'disposal.uncounted' : 'development.ofPlans', {all: plans.all, count: figures.deleted}),
+    ),
   ]
 }
 

@@ -1,12 +1,15 @@
 // The counts of a year: needs, courses, plans, and the hours in people's files.
+
 import type {Expression} from 'kysely'
 import {gapsIn, toldAppraisals, wishesIn} from '../../performance/index.ts'
 import {leftService} from '../../personnel/index.ts'
 import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import {deletedOfYear} from '../../platform/disposal/deleted.store.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
+import {planSubject} from '../plan/plan.ts'
 
 export type Year = {unitId: string; fiscalYear: number}
 
@@ -125,7 +128,7 @@ export async function measuresOn(db: Reader, day: Day) {
 export async function figuresOf(db: Reader, year: Year, today: Day) {
   const end = fiscalYearEnd(year.fiscalYear)
   const staff = staffOf(db, year).where((is) => is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]))
-  const [plan, courses, measures, hours, people, states] = await Promise.all([
+  const [plan, courses, measures, hours, people, states, deleted] = await Promise.all([
     yearPlanOf(db, year),
     coursesOf(db, year),
     measuresOn(db, end < today ? end : today),
@@ -138,6 +141,7 @@ export async function figuresOf(db: Reader, year: Year, today: Day) {
       .where('unitId', 'in', unitsOf(db, year))
       .groupBy('state')
       .execute(),
+    deletedOfYear(db, planSubject, year.unitId, year.fiscalYear),
   ])
   const plans = (...wanted: string[]) =>
     states.reduce((sum, {state, count}) => sum + (wanted.includes(state) ? Number(count) : 0), 0)
@@ -147,6 +151,8 @@ export async function figuresOf(db: Reader, year: Year, today: Day) {
     courses,
     measures,
     staff: Number(people.count),
+    /** Plans that were destroyed: they and their hours are not counted. */
+    deleted,
     developed: hours.size,
     reached: [...hours.values()].filter((sum) => sum >= measures.days * measures.hoursPerDay).length,
     allotted: live.reduce((sum, {budget}) => sum + budget, 0),
