@@ -46,6 +46,8 @@ export type DutyTable = Recorded & {
   /** JSON: what the list says beside its items, such as a formula. Only the kind reads it. */
   more: string
   closedOn: Day | null
+  /** From then on it is closed and empty. */
+  destroyedOn: Day | null
 }
 
 export type ItemTable = Recorded & {

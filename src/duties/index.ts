@@ -70,6 +70,10 @@ export const duties: Slice = {
     'pmqa-score': later(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
   },
   judged: [judgedYear, judgedPmqa],
+  disposes: {
+    duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
+    advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
+  },
   papers: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaPaper},
   sends: async () => [
     (await import('./ethics/report.ts')).reportPaper,

@@ -8,7 +8,8 @@ import {ethicsYearOf} from './ethics/ethics.store.ts'
 import {reportsItself} from './ethics/ethics.work.ts'
 import {opennessFacts} from './openness/year-facts.ts'
 
-const judged = (db: Reader) => db.selectFrom('duty').where('kind', 'in', ['ethics', 'openness']).orderBy('id')
+const judged = (db: Reader) =>
+  db.selectFrom('duty').where('kind', 'in', ['ethics', 'openness']).where('destroyedOn', 'is', null).orderBy('id')
 
 /** There are two a year, so all are looked at again. */
 export const judgedYears = async (db: Reader): Promise<string[]> =>

@@ -25,7 +25,7 @@ async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
   const all = await duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear').execute()
   const kinds = dutyKinds.map(async (kind) => {
     const duty = all.find((each) => each.kind === kind && each.fiscalYear === year)
-    const counts = duty && tally(await standingOfYear(db, duty.id), today)
+    const counts = duty && !duty.destroyedOn ? tally(await standingOfYear(db, duty.id), today) : null
     const opens = !duty && can(ability, 'keep', dutySubject, {unitId, kind})
     const [tone, state] = duty ? (duty.closedOn ? ['good', 'closed'] : ['info', 'open']) : ['neutral', 'unopened']
     return {
@@ -33,8 +33,10 @@ async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
       name: t(`duty.kind.${kind}`),
       href: duty ? dutyAddress(duty.id) : null,
       open: opens ? `${dutyAddress('new')}?kind=${kind}&year=${year}` : null,
-      badge: {tone, label: t(`duty.${state}`)},
-      counts: counts ?? null,
+      badge: duty?.destroyedOn
+        ? {tone: 'neutral', label: t('disposal.fate.destroyed')}
+        : {tone, label: t(`duty.${state}`)},
+      counts,
     }
   })
   const earlier = all.filter(({fiscalYear, closedOn}) => fiscalYear < year && !closedOn)

@@ -1,6 +1,8 @@
 // The standards and the advice given, for everybody who works in the province; his own questions with their answers.
+
 import {z} from 'zod'
 import {can} from '../../platform/access/ability.ts'
+import {showDeleted} from '../../platform/disposal/deleted.page.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {optionalText, requiredText} from '../../platform/http/fields.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
@@ -44,10 +46,7 @@ export function adviceRoutes(router: Routes, parts: Parts): void {
       return {location: ethicsAddress, said: {key: 'advice.asked'}, created: true}
     },
   })
-  router.get(questionAddress(':id'), async (ctx) => {
-    ctx.status = 303
-    ctx.redirect(`${ethicsAddress}#q-${(await opened(ctx as Ctx, parts)).id}`)
-  })
+  router.get(questionAddress(':id'), (ctx) => showQuestion(ctx as Ctx, parts))
   formRoute(router, {
     path: `${questionAddress(':id')}/answer`,
     async show(ctx, given) {
@@ -84,6 +83,13 @@ async function opened(ctx: Ctx, {db}: Parts) {
   const row = await questions.one(db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   return row
+}
+
+async function showQuestion(ctx: Ctx, parts: Parts): Promise<void> {
+  const row = await questions.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!row) return showDeleted(ctx, parts, questionSubject, {label: wordsFor(ctx)('advice.one'), href: ethicsAddress})
+  ctx.status = 303
+  ctx.redirect(`${ethicsAddress}#q-${row.id}`)
 }
 
 type Form = {name: string; lead: string; fields: FieldDefinition[]; version?: number}

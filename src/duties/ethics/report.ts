@@ -1,4 +1,5 @@
 // What the office tells of its work on ethics: two live pages, and the second as the yearly report.
+import {deletedOfYear} from '../../platform/disposal/deleted.store.ts'
 import type {PaperForm} from '../../platform/documents/index.ts'
 import type {Block, LivePage} from '../../platform/live-page.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
@@ -7,7 +8,7 @@ import {dutyById, dutyOfYear} from '../duty.store.ts'
 import {dutyAddress} from '../duty.ts'
 import {drawLive, sheetOf} from '../evidence/live.ts'
 import {activitiesOf, adviceForAll, casesBetween, ethicsYearOf} from './ethics.store.ts'
-import {measures, standardsOn} from './ethics.ts'
+import {measures, questionSubject, standardsOn} from './ethics.ts'
 
 type Asked = Parameters<LivePage>[0]
 
@@ -50,14 +51,15 @@ export const ethicsReport: LivePage = async (asked) => {
   const [{db, provinceId, fiscalYear, t}, found] = [asked, await yearOf(asked)]
   if (!found) return null
   const cases = await casesBetween(db, provinceId, fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear))
-  const answered = cases.asked.filter(({answeredOn}) => answeredOn).length
+  const deleted = await deletedOfYear(db, questionSubject, provinceId, fiscalYear)
+  const answered = deleted + cases.asked.filter(({answeredOn}) => answeredOn).length
   const rows = measures.map((measure) => [
     t(`misconduct.measure.${measure}`),
     String(cases.found.filter((each) => each.measure === measure).length || t('ethics.none')),
   ])
   return [
     ...found.blocks,
-    {heading: t('advice.many'), text: t('ethics.adviceCount', {asked: cases.asked.length, answered})},
+    {heading: t('advice.many'), text: t('ethics.adviceCount', {asked: deleted + cases.asked.length, answered})},
     {heading: t('misconduct.many'), table: {head: [t('misconduct.field.measure'), t('ethics.cases')], rows}},
     {heading: t('duty.field.remarks'), text: found.year.remarks ?? t('ethics.none')},
   ]

@@ -11,10 +11,11 @@ export type OpennessFacts = {
   giftReportPublishedOn: Day | null
 }
 
-/** All null while the year is not opened. What was withdrawn was not published. */
+/** All null while the year is not opened. What was withdrawn was not published. A destroyed year keeps them. */
 export async function opennessFacts(db: Reader, provinceId: string, fiscalYear: number): Promise<OpennessFacts> {
   const duty = await dutyOfYear(db, provinceId, 'openness', fiscalYear)
   if (!duty) return {disclosureClosesOn: null, disclosureItemsUnpublished: null, giftReportPublishedOn: null}
+  if (duty.destroyedOn) return JSON.parse(duty.more)
   const [items, editions] = await Promise.all([itemsOf(db, duty.id), editionsOf(db, 'dutyId', duty.id)])
   const owed = items.filter(isOwed)
   const published = new Set(editions.filter(({state}) => state === 'standing').map(({itemId}) => itemId))

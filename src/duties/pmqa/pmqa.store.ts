@@ -76,7 +76,12 @@ export async function twoYears(db: Reader, unitId: string, fiscalYear: number) {
 }
 
 export function yearsToJudge(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
-  const rows = db.selectFrom('duty').selectAll().where('kind', '=', 'pmqa').orderBy('id')
+  const rows = db
+    .selectFrom('duty')
+    .selectAll()
+    .where('kind', '=', 'pmqa')
+    .where('destroyedOn', 'is', null)
+    .orderBy('id')
   if ('ids' in which) return rows.where('id', 'in', which.ids).execute()
   return rows
     .where('id', '>', which.after ?? '')

@@ -34,11 +34,18 @@ const allowing = (ability: Ability, subject: string, row: object) => (action: Ac
   can(ability, action, subject, row)
 
 /** `above`: the crumbs of a page below it. `kind`: the only one that has this address. @throws Refusal not-found; forbidden */
-export async function openedYear(ctx: Ctx, parts: Parts, action: Action = 'read', kind?: DutyKind) {
+export async function anyYear(ctx: Ctx, parts: Parts, action: Action = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
   const duty = await duties.one(parts.db, ability, String(ctx.params.id))
   if (!duty || (kind && duty.kind !== kind)) throw notFound()
   return reading(ctx, parts, duty, allowing(ability, dutySubject, duty), action)
+}
+
+/** One that was destroyed has no page but its own. */
+export async function openedYear(...asked: Parameters<typeof anyYear>) {
+  const read = await anyYear(...asked)
+  if (read.duty.destroyedOn) throw notFound()
+  return read
 }
 
 export async function openedItem(ctx: Ctx, parts: Parts, action: Action = 'read', kind?: DutyKind) {

@@ -1,7 +1,7 @@
 import {lockProvince} from '../../personnel/index.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {keepIssued} from '../../platform/documents/index.ts'
-import {conflict, invalid, invalidField, type Message} from '../../platform/refusal.ts'
+import {conflict, invalid, invalidField, type Message, notFound} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addYears} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
@@ -106,6 +106,7 @@ export async function closeDuty(work: Work, parts: Parts, id: string, version: n
 /** What was kept stays as an earlier edition. */
 export async function reopenDuty(work: Work, id: string, version: number | null, reason: string): Promise<void> {
   const duty = await duties.held(work, id, 'keep', version)
+  if (duty.destroyedOn) throw notFound()
   if (!duty.closedOn) throw conflict('duty.isOpen')
   await duties.change(work, duty, {closedOn: null}, 'reopened', {after: {reason}})
 }

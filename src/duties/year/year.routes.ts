@@ -1,4 +1,5 @@
 import {can} from '../../platform/access/ability.ts'
+import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show, wantsJson} from '../../platform/http/page.ts'
@@ -13,7 +14,7 @@ import {type Standing, standingOfYear} from '../item/standing.store.ts'
 import {itemRows, tally} from '../item/standing.ts'
 import {listFor} from '../list/list.ts'
 import {works} from '../works.ts'
-import {openedYear, sectionsOf} from './opened.ts'
+import {anyYear, openedYear, sectionsOf} from './opened.ts'
 import {yearPaper} from './year.paper.ts'
 
 export function yearRoutes(router: Routes, parts: Parts): void {
@@ -50,9 +51,13 @@ function partOf(ctx: Ctx, id: string, all: Standing[]) {
 }
 
 async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
-  const reading = await openedYear(ctx, parts)
+  const reading = await anyYear(ctx, parts)
   const {duty, caller, may, lang, t, above} = reading
   const [{id, kind, fiscalYear, closedOn}, today] = [duty, parts.clock.today()]
+  if (duty.destroyedOn) {
+    const place = {title: dutyName(duty, t), above: above.slice(0, 1)}
+    return showDestroyed(ctx, parts, {...place, subject: dutySubject, id, destroyedOn: duty.destroyedOn})
+  }
   const [all, section, panels, history] = await Promise.all([
     standingOfYear(parts.db, id),
     works[kind]?.year?.(reading),

@@ -1,0 +1,16 @@
+// A question that was answered goes with its answer, also with the one in general words.
+import {deletedWhole} from '../../platform/disposal/deleted.store.ts'
+import {wipe} from '../../platform/disposal/wipe.store.ts'
+import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
+import {questionSubject} from '../ethics/ethics.ts'
+
+export const disposableQuestions = deletedWhole('ethicsQuestion', {
+  subject: questionSubject,
+  endedOn: ({answeredOn}) => answeredOn,
+  // here who typed it is who asked
+  words: async ({recordedByName}) => [recordedByName],
+  async clear(work, {id, unitId, askedOn}) {
+    await wipe(work, {[questionSubject]: [id]})
+    return {unitId, fiscalYear: fiscalYearOf(askedOn)}
+  },
+})

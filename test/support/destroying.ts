@@ -1,0 +1,48 @@
+import type {ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import {checkAll} from '../../src/compliance/index.ts'
+import {runJobs} from '../../src/platform/jobs/index.ts'
+import type {Parts} from '../../src/platform/slice.ts'
+import {verifyTrail} from '../../src/platform/trail/index.ts'
+import type {Client} from './app.ts'
+import {disposalsIn} from './disposals.ts'
+
+type People = Record<'head' | 'chief' | 'governor', Client>
+
+/** The head of HR with her disposal lists, on a day that can be moved. */
+export function destroying(t: ExecutionContext, parts: Parts, {head, ...signers}: People) {
+  const {offered, listed, hold} = disposalsIn(t, parts, signers)
+  return {
+    hold,
+    on: (day: string) => Object.assign(parts.clock, {today: () => day}),
+    offered: (kind: string) => offered(head, kind),
+    listed: (kind: string) => listed(head, kind),
+    /** Destroys all that has run out, and lets the rules look again. @returns the addresses on the list */
+    async destroyed(kind: string): Promise<string[]> {
+      const list = await listed(head, kind)
+      await list.approve()
+      t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']))
+      await checkAll(parts, {full: true})
+      await runJobs(parts)
+      t.deepEqual(await parts.db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
+      t.deepEqual((await verifyTrail(parts.db)).problems, [])
+      return (await list.page()).lines.map(({href}: {href: string}) => href)
+    },
+  }
+}
+
+/** Every row in which a text stands, whatever its table. */
+export async function rowsWith({db}: Parts, text: string): Promise<string[]> {
+  const found: string[] = []
+  for (const {name} of await db.introspection.getTables())
+    for (const row of (await sql`select * from ${sql.table(name)}`.execute(db)).rows)
+      found.push(`${name} ${JSON.stringify(row)}`)
+  return found.filter((row) => row.includes(text)).sort()
+}
+
+/** The tables that point to any of these, on the embedded database. */
+export async function pointingTo({db}: Parts, tables: readonly string[]): Promise<string[]> {
+  const {rows} = await sql<{name: string}>`select distinct it.name from sqlite_schema as it,
+    pragma_foreign_key_list(it.name) as key where key."table" in (${sql.join(tables)}) order by 1`.execute(db)
+  return rows.map(({name}) => name)
+}
