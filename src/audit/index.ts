@@ -41,6 +41,7 @@ export {conductRows} from './conduct/conduct.store.ts'
 export {type Conduct, type ConductRows, conductOn} from './conduct/conduct.ts'
 export {type ConductRecords, type RecordLink, recordLinks} from './conduct/record-link.ts'
 export {actingOn} from './demo/acting.ts'
+export {sayingGap} from './disposal/gap.store.ts'
 export {completedEngagements, engagementsById, type ToldEngagement} from './engagement/completed.store.ts'
 export {engagementAddress, engagementsAddress} from './engagement/engagement.ts'
 export {levelOf, levelsFrom} from './matrix/matrix.ts'
@@ -102,6 +103,7 @@ export const audit: Slice = {
     hears: ['Finding', 'Engagement', 'Unit', 'TortCase', 'DocumentRequest'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
+  disposes: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
   jobs: {

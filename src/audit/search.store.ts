@@ -17,6 +17,7 @@ import {tortAddress} from './tort/tort.ts'
 const findings = indexed({
   kind: 'findings',
   part: 6,
+  erasable: true,
   table: 'finding',
   rows: (db: Reader) =>
     db
@@ -40,6 +41,7 @@ const findings = indexed({
 const engagements = indexed({
   kind: 'engagements',
   part: 7,
+  erasable: true,
   table: 'engagement',
   rows: (db: Reader) =>
     db
@@ -47,7 +49,8 @@ const engagements = indexed({
       .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
       .leftJoin('unit as above', 'above.id', 'agency.parentId')
       .select(['engagement.id', 'engagement.unitId', 'title', 'fiscalYear', 'noticeLetter', 'notifiedOn', 'recordedAt'])
-      .select(agencyColumns),
+      .select(agencyColumns)
+      .where('engagement.destroyedOn', 'is', null),
   follows: {Engagement: 'engagement.id', Unit: 'engagement.agencyId'},
   texts: ({title, unitName, noticeLetter, fiscalYear}) => [title, unitName, noticeLetter, String(fiscalYear)],
   day: ({notifiedOn, recordedAt}) => notifiedOn ?? bangkokDay(recordedAt),
@@ -65,6 +68,7 @@ const engagements = indexed({
 const tortLetters = indexed({
   kind: 'letters',
   part: 12,
+  erasable: true,
   table: 'tortStep',
   rows: (db: Reader) =>
     db
@@ -89,6 +93,7 @@ const tortLetters = indexed({
 const requestLetters = indexed({
   kind: 'letters',
   part: 14,
+  erasable: true,
   table: 'documentRequest',
   rows: (db: Reader) =>
     db
@@ -110,6 +115,7 @@ const requestLetters = indexed({
 const sentPapers = indexed({
   kind: 'letters',
   part: 15,
+  erasable: true,
   table: 'distribution',
   rows: (db: Reader) =>
     db

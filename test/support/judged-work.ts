@@ -46,6 +46,8 @@ export async function engagementIn(parts: Parts, place: Place, own: Partial<Enga
     cancelledOn: null,
     cancelReason: null,
     atReport: null,
+    endedOn: null,
+    destroyedOn: null,
     ...recorded,
     version: 1,
     ...own,

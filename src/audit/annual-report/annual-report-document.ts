@@ -16,6 +16,7 @@ export function annualReportDocument(row: AnnualAuditReportTable, figures: Figur
     blocks: [
       ...(row.overview ? [heading(words('annualReport.part.overview')), ...lines(row.overview)] : []),
       heading('ผลการดำเนินงาน'),
+      ...(figures.gap ? lines(words('engagement.gap')) : []),
       {kind: 'facts', rows: workRows(figures)},
       ...counts('ข้อตรวจพบตามระดับความสำคัญ', figures.bySeverity),
       ...counts('ข้อตรวจพบตามหน่วยรับตรวจ', figures.byAgency),

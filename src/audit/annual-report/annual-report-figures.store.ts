@@ -4,6 +4,7 @@ import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts
 import {fullName} from '../../platform/thai/person-name.ts'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {auditorsToJudge, recordsOf} from '../auditor/auditor.store.ts'
+import {hasGap} from '../disposal/gap.store.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
 import {itemsOf} from '../plan/plan-item.store.ts'
@@ -21,6 +22,7 @@ export async function figuresOf(db: Reader, unitId: string, year: number, today:
   const span = {unitId, from: fiscalYearStart(year), asOf: today < end ? today : end}
   return {
     asOf: span.asOf,
+    ...((await hasGap(db, span)) && {gap: true as const}),
     ...(await planned(db, unitId, year)),
     ...(await engagements(db, span, year)),
     ...(await findings(db, span)),

@@ -80,6 +80,7 @@ export function annualReportPage({row, figures, papers, panels, history}: Annual
   const {ability, lang, t} = reader
   const address = annualReportAddress(row.id)
   const draft = row.state === 'draft'
+  const lead = t(draft ? 'annualReport.live' : 'annualReport.frozen', {day: formatDay(figures.asOf, lang, 'long')})
   const missing = draft ? missingOf(row).map((part) => t(`annualReport.part.${part}`)) : []
   const fact = (label: string, value: string) => ({
     label: t(`annualReport.fact.${label}`),
@@ -98,7 +99,7 @@ export function annualReportPage({row, figures, papers, panels, history}: Annual
     title: nameOf(row, t),
     crumbs: [...aboveReports(t), {label: nameOf(row, t), href: null}],
     badge: badgeOf(row, t),
-    lead: t(draft ? 'annualReport.live' : 'annualReport.frozen', {day: formatDay(figures.asOf, lang, 'long')}),
+    lead: figures.gap ? `${lead} ${t('engagement.gap')}` : lead,
     missing: missing.join(', ') || null,
     facts: [
       fact('planned', t('annualReport.items', {count: figures.plannedItems, days: figures.plannedDays})),

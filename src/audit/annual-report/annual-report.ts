@@ -53,6 +53,8 @@ export const ageOf = (days: number): (typeof ages)[number] =>
 /** The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. */
 export type Figures = {
   asOf: Day
+  /** They lack what was destroyed. */
+  gap?: true
   plannedItems: number
   plannedDays: number
   opened: number

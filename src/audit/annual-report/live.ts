@@ -15,6 +15,7 @@ export const auditResults: LivePage = async ({db, provinceId, fiscalYear, on, t}
   if (!figures || figures.plannedItems + figures.reported + figures.issued === 0) return null
   return [
     {text: t('yearTold.audit.lead', {unit: unit.name, day: figures.asOf})},
+    ...(figures.gap ? [{text: t('engagement.gap')}] : []),
     ...Object.entries(tables).map(([table, names]) => ({
       heading: t(`yearTold.audit.${table}`),
       table: {

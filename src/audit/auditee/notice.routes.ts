@@ -6,6 +6,7 @@ import {queryOf} from '../../platform/http/query.ts'
 import {idPattern} from '../../platform/ids.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {showDestroyedEngagement} from '../disposal/destroyed.page.ts'
 import {readerOf} from '../reader.ts'
 import {editionsSince} from '../report/report-since.page.ts'
 import {owedRequests, requestsOf} from '../request/document-request.store.ts'
@@ -44,6 +45,10 @@ async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
   const id = String(ctx.params.id)
   const notice = idPattern.test(id) ? await visibleNotice(db, reader.ability, id) : undefined
   if (!notice) throw notFound()
+  if (notice.destroyedOn) {
+    const above = {label: reader.t('auditee.title'), href: noticesAddress}
+    return showDestroyedEngagement(ctx, parts, notice, notice.destroyedOn, above)
+  }
   const read = {
     notice,
     requests: await requestsOf(db, reader.ability, id),

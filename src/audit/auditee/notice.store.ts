@@ -17,6 +17,7 @@ const notices = (db: Reader, ability: Ability) =>
       'engagement.id',
       'engagement.agencyId',
       'engagement.fiscalYear',
+      'engagement.number',
       'engagement.title',
       'engagement.kind',
       'engagement.state',
@@ -28,6 +29,7 @@ const notices = (db: Reader, ability: Ability) =>
       'engagement.reportDecidedOn',
       'engagement.closedOn',
       'engagement.cancelledOn',
+      'engagement.destroyedOn',
     ])
     .select(agencyColumns)
     .where(visible(ability, 'read', 'AuditNotice', 'engagement'))

@@ -119,7 +119,7 @@ async function engagementsSince(db: Reader, unitId: string, since: Day) {
     .selectFrom('engagement')
     .select(['id', 'title', 'kind', 'fiscalYear', 'planItemId', 'cancelledOn', 'notifiedOn', 'programmeApprovedOn'])
     .select(['startedOn', 'fieldworkEndedOn', 'reportSubmittedOn', 'reportDecidedOn', 'closedOn', 'atReport'])
-    .select([written('engagement.criteria').as('criteria'), risksStated.as('risks')])
+    .select(['destroyedOn', written('engagement.criteria').as('criteria'), risksStated.as('risks')])
     .select((select) => [...around(select)])
     .where('unitId', '=', unitId)
     // a report may be up to a year late

@@ -63,7 +63,7 @@ export function conductOn({engagements, findings, looks, ...rows}: ConductRows, 
         planItemId !== null && reportSubmittedOn !== null && reportSubmittedOn <= day ? planItemId : [],
       ),
     ),
-    begun: alive.filter(({startedOn}) => within(startedOn)),
+    begun: alive.filter(({startedOn, destroyedOn}) => within(startedOn) && destroyedOn === null),
     unreported: alive.filter(
       ({fieldworkEndedOn, reportSubmittedOn}) => (fieldworkEndedOn ?? '9') <= day && (reportSubmittedOn ?? '9') > day,
     ),

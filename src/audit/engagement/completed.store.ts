@@ -4,13 +4,25 @@ import type {Day} from '../../platform/thai/day.ts'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {EngagementTable} from './tables.ts'
 
-const told = ['id', 'unitId', 'title', 'fiscalYear', 'number', 'kind', 'state', 'reportDecidedOn', 'closedOn'] as const
+const told = [
+  'id',
+  'unitId',
+  'title',
+  'fiscalYear',
+  'number',
+  'kind',
+  'state',
+  'reportDecidedOn',
+  'closedOn',
+  'destroyedOn',
+] as const
 
 /** `completedOn`: the day the governor decided on the report or, for consulting, the day it was closed. */
 export type ToldEngagement = Pick<EngagementTable, 'id' | 'unitId' | 'title' | 'fiscalYear' | 'number' | 'kind'> & {
   state: EngagementTable['state']
   agencyName: string
   completedOn: Day | null
+  destroyedOn: Day | null
 }
 
 const withAgencies = (db: Reader) =>
@@ -29,12 +41,13 @@ const toldOf = (row: Row): ToldEngagement => {
 }
 
 /**
- * What an audit unit completed between two days (inclusive), ordered by id. Cancelled engagements are never included.
+ * What an audit unit completed between two days (inclusive), ordered by id; never what was cancelled or destroyed.
  */
 export async function completedEngagements(db: Reader, unitId: string, from: Day, to: Day): Promise<ToldEngagement[]> {
   const rows = await withAgencies(db)
     .where('engagement.unitId', '=', unitId)
     .where('engagement.state', '<>', 'cancelled')
+    .where('engagement.destroyedOn', 'is', null)
     .where((where) =>
       where.or([where('engagement.reportDecidedOn', 'is not', null), where('engagement.closedOn', 'is not', null)]),
     )

@@ -45,6 +45,7 @@ async function engagementsToJudge(db: Reader, which: Which, at: At): Promise<Eng
     .innerJoin('unit', 'unit.id', 'engagement.agencyId')
     .selectAll('engagement')
     .select('unit.name as agencyName')
+    .where('engagement.destroyedOn', 'is', null)
     .where(stood(at))
     .orderBy('engagement.id')
   if (!('ids' in which)) {

@@ -14,6 +14,7 @@ import {timelineFor} from '../../platform/trail/index.ts'
 import {inWork, type Work} from '../../platform/work.ts'
 import {agencies, agenciesById, auditUnitIds} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {showDestroyedEngagement} from '../disposal/destroyed.page.ts'
 import {ownAuditUnit, ownAuditUnits} from '../own-unit.ts'
 import {readerOf} from '../reader.ts'
 import {
@@ -28,7 +29,7 @@ import {
   removeObjective,
 } from './engagement.actions.ts'
 import {engagementPage} from './engagement.page.ts'
-import {objectivesOf, visibleEngagement} from './engagement.store.ts'
+import {objectivesOf, visibleEngagement, visibleOrDestroyed} from './engagement.store.ts'
 import {
   engagementAddress,
   engagementAgreement,
@@ -178,8 +179,14 @@ async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
 async function showEngagement(ctx: Ctx, all: Parts): Promise<void> {
   const parts = {...all, db: gathered(all.db)}
   const {caller, lang} = ctx.state
-  const engagement = await engagementOf(ctx, parts)
+  const {id = ''} = ctx.params
+  const engagement = idPattern.test(id) ? await visibleOrDestroyed(parts.db, caller.ability, id) : undefined
+  if (!engagement) throw notFound()
   const reader = readerOf(ctx, parts)
+  if (engagement.destroyedOn) {
+    const above = {label: reader.t('engagement.nav'), href: `${engagementsAddress}?year=${engagement.fiscalYear}`}
+    return showDestroyedEngagement(ctx, parts, engagement, engagement.destroyedOn, above)
+  }
   const [file, panels, history] = await Promise.all([
     readEngagementFile(parts.db, engagement, reader.today),
     panelsOf(parts, caller, {subject: 'Engagement', id: engagement.id}, lang),

@@ -52,7 +52,7 @@ const withAgencies = (db: Reader) =>
 /**
  * `inPlan`: its item in the plan in force. Null if that plan no longer has it, or the engagement is outside the plan.
  */
-export async function visibleEngagement(db: Reader, ability: Ability, id: string) {
+export async function visibleOrDestroyed(db: Reader, ability: Ability, id: string) {
   const row = await withAgencies(db)
     .select((select) =>
       select
@@ -67,6 +67,12 @@ export async function visibleEngagement(db: Reader, ability: Ability, id: string
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .executeTakeFirst()
   return row && withAgency(row)
+}
+
+/** Nothing below the address of a destroyed engagement can be opened. */
+export async function visibleEngagement(db: Reader, ability: Ability, id: string) {
+  const row = await visibleOrDestroyed(db, ability, id)
+  return row?.destroyedOn ? undefined : row
 }
 
 const headColumns = [
@@ -90,7 +96,12 @@ export async function visibleEngagementHead(
   ability: Ability,
   id: string,
 ): Promise<EngagementHead | undefined> {
-  const row = await db.selectFrom('engagement').select(headColumns).where('id', '=', id).executeTakeFirst()
+  const row = await db
+    .selectFrom('engagement')
+    .select(headColumns)
+    .where('id', '=', id)
+    .where('destroyedOn', 'is', null)
+    .executeTakeFirst()
   return row && reaches(ability, 'read', 'Engagement', {id, unitId: row.unitId}) ? row : undefined
 }
 

@@ -70,6 +70,9 @@ export type EngagementTable = Recorded & {
   cancelledOn: string | null
   cancelReason: string | null
   atReport: string | null
+  /** Both are set when it is destroyed. `endedOn`: the last day of its findings, follow-up and tort cases too. */
+  endedOn: string | null
+  destroyedOn: string | null
   version: number
 }
 

@@ -112,10 +112,12 @@ export async function editPaper(
  * @throws Refusal conflict: it was signed once, or something belongs to it
  */
 export async function removePaper(work: Work, engagementId: string, paperId: string): Promise<void> {
-  const {paper} = await paperToWrite(work, engagementId, paperId, null)
+  const {engagement, paper} = await paperToWrite(work, engagementId, paperId, null)
   if ((await signaturesOf(work.db, paperId)).length > 0) throw conflict('paper.problem.signedOnce')
   const held = [...(await evidenceOf(work.db, paperId)), ...(await notesOf(work.db, paperId))]
   if (held.length > 0) throw conflict('paper.problem.holdsSomething')
   await deleteReferencesTo(work.db, engagementId, paperId)
   await papers.remove(work, paper)
+  // by this event its history is found when the engagement is destroyed
+  engagements.tell(work, engagement, 'paper-removed')
 }

@@ -17,7 +17,11 @@ export async function distribute(work: Work, id: string, paper: IssuedPaper, giv
   const engagement = await engagements.held(work, id, 'work', null)
   await requireTeam(work, engagement)
   // papers about the follow-up are also sent after an engagement is closed
-  if (engagement.state === 'cancelled' || (isOver(engagement) && paper !== 'follow-up-report'))
+  if (
+    engagement.state === 'cancelled' ||
+    engagement.destroyedOn ||
+    (isOver(engagement) && paper !== 'follow-up-report')
+  )
     throw conflict('distribution.problem.over')
   const since = issuedSince(engagement, paper)
   if (since === null) throw conflict('distribution.problem.notIssued')

@@ -8,6 +8,7 @@ import {holidayCalendar} from '../../platform/settings/index.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {sayingGap} from '../disposal/gap.store.ts'
 import {engagementYears, unopenedItems} from '../engagement/engagement-list.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {readerOf} from '../reader.ts'
@@ -25,7 +26,9 @@ import {scheduleAddress} from './slot.ts'
 export function scheduleRoutes(router: Routes, parts: Parts): void {
   router.get(scheduleAddress, async (anyCtx) => {
     const ctx = anyCtx as Ctx
-    show(ctx, parts, 'audit/schedule/index', schedulePage(await readSchedule(ctx, parts), readerOf(ctx, parts)))
+    const [read, reader] = [await readSchedule(ctx, parts), readerOf(ctx, parts)]
+    const since = {unitId: read.unitId, from: fiscalYearStart(read.year)}
+    show(ctx, parts, 'audit/schedule/index', await sayingGap(schedulePage(read, reader), parts.db, since, reader.t))
   })
   router.get(`${scheduleAddress}/print`, async (anyCtx) => {
     const ctx = anyCtx as Ctx
@@ -85,5 +88,7 @@ async function showComparison(ctx: Ctx, parts: Parts): Promise<void> {
       ...span,
     }),
   }
-  show(ctx, parts, 'audit/schedule/comparison', quartersPage(read, readerOf(ctx, parts)))
+  const reader = readerOf(ctx, parts)
+  const page = await sayingGap(quartersPage(read, reader), db, {unitId: unit.id, from: span.fromDay}, reader.t)
+  show(ctx, parts, 'audit/schedule/comparison', page)
 }

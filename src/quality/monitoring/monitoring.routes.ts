@@ -1,4 +1,4 @@
-import {type AuditUnit, ownAuditUnit, readerOf} from '../../audit/index.ts'
+import {type AuditUnit, ownAuditUnit, readerOf, sayingGap} from '../../audit/index.ts'
 import {canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show} from '../../platform/http/page.ts'
@@ -33,7 +33,12 @@ async function showQuarter(ctx: Ctx, parts: Parts): Promise<void> {
   const [read] = quarter ? await quartersRead(parts, unit.id, [quarter]) : []
   if (!read) throw notFound()
   const page = quarterPage(read, quartersUntil(reader.today, quartersShown), reader)
-  show(ctx, parts, 'quality/monitoring/quarter', page)
+  show(
+    ctx,
+    parts,
+    'quality/monitoring/quarter',
+    await sayingGap(page, parts.db, {unitId: unit.id, from: read.quarter.from}, reader.t),
+  )
 }
 
 /** @throws Refusal not-found when the reader may not see how the unit works */

@@ -1,4 +1,4 @@
-import {ownAuditUnit, readerOf} from '../../audit/index.ts'
+import {ownAuditUnit, readerOf, sayingGap} from '../../audit/index.ts'
 import {canSome} from '../../platform/access/ability.ts'
 import {filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -6,7 +6,7 @@ import {show} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
 import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
-import {addMonths} from '../../platform/thai/day.ts'
+import {addMonths, addYears} from '../../platform/thai/day.ts'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {assessmentsAddress} from '../assessment/assessment.ts'
 import {cyclePanel} from '../cycle/cycle.page.ts'
@@ -51,11 +51,12 @@ async function showReadiness(ctx: Ctx, parts: Parts): Promise<void> {
     before: {day: before, readiness: found.get(before) ?? new Map()},
   }
   const reader = readerOf(ctx, parts)
+  const since = {unitId: unit.id, from: addYears(before, -asked.years)}
   const cycle = await unitCycle(parts, unit.id)
   const rows = await assessmentsOf(parts.db, unit.id)
   const steps = await stepsDue(parts.db, [unit.id], cycle.dueOn ?? reader.today)
   show(ctx, parts, 'quality/readiness/index', {
-    ...readinessPage(read, reader),
+    ...(await sayingGap(readinessPage(read, reader), parts.db, since, reader.t)),
     todo: toDo(asked.edition.standards, {...read, today: reader.today}, reader.t),
     cycle: cyclePanel({cycle, rows, steps}, reader),
   })
@@ -83,5 +84,6 @@ async function showStandard(ctx: Ctx, parts: Parts): Promise<void> {
     reader.t,
   )
   const read = {asked, edition, standard, past, unitId: unit.id, evidence, files}
-  show(ctx, parts, 'quality/readiness/standard', standardPage(read, reader))
+  const since = {unitId: unit.id, from: addYears(days[0] ?? asked.day, -asked.years)}
+  show(ctx, parts, 'quality/readiness/standard', await sayingGap(standardPage(read, reader), parts.db, since, reader.t))
 }

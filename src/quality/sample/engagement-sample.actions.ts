@@ -94,7 +94,7 @@ export async function replaceSampled(work: Work, id: string, sampledId: string, 
   await renewAbilities(work)
 }
 
-/** Skips engagements that were cancelled since the sample was drawn. */
+/** Skips engagements that were cancelled or destroyed since the sample was drawn. */
 async function nextInStratum(
   work: Work,
   {population, seed}: {population: string; seed: string},
@@ -106,7 +106,9 @@ async function nextInStratum(
     work.db,
     members.map(({id}) => id),
   )
-  const gone = members.filter(({id}) => now.get(id)?.state === 'cancelled').map(({id}) => id)
+  const gone = members
+    .filter(({id}) => now.get(id)?.state === 'cancelled' || now.get(id)?.destroyedOn)
+    .map(({id}) => id)
   return nextOf(members, stratum, new Set([...all.map(({engagementId}) => engagementId), ...gone]), seed)
 }
 
@@ -123,7 +125,8 @@ export async function addSampled(
   work.require('keep', assessmentSubject, assessment)
   const engagement = (await engagementsById(work.db, [engagementId])).get(engagementId)
   const refused = (key: string) => invalidField('engagementId', `assessor.problem.${key}`)
-  if (!engagement || engagement.unitId !== assessment.unitId) throw invalidField('engagementId', 'form.choiceUnknown')
+  if (!engagement || engagement.destroyedOn || engagement.unitId !== assessment.unitId)
+    throw invalidField('engagementId', 'form.choiceUnknown')
   if (engagement.state === 'cancelled') throw refused('cancelled')
   if (engagement.completedOn === null) throw refused('notCompleted')
   if ((await sampledOf(work.db, id)).some((each) => each.engagementId === engagementId)) throw refused('sampledAlready')

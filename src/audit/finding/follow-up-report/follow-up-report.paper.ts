@@ -14,7 +14,7 @@ const words = translator('th')
 const long = (day: Day) => formatDay(day, 'th', 'long')
 const short = (day: Day | null) => (day === null ? '-' : formatDay(day, 'th', 'short'))
 
-type Of = {unitName: string; day: Day} & ({engagement: string} | {from: Day; to: Day})
+type Of = {unitName: string; day: Day; gap?: boolean} & ({engagement: string} | {from: Day; to: Day})
 
 const aboutOf = (of: Of): string =>
   'engagement' in of ? `การตรวจสอบเรื่อง ${of.engagement}` : `ช่วงวันที่ ${long(of.from)} ถึงวันที่ ${long(of.to)}`
@@ -34,6 +34,7 @@ export function followUpReport(all: readonly ReportedFinding[], of: Of): PaperDo
     opening: `${of.unitName}ได้ติดตามผลการดำเนินการตามข้อตรวจพบและข้อเสนอแนะ ${aboutOf(of)} ข้อมูล ณ วันที่ ${long(of.day)} มีสาระสำคัญดังนี้`,
     blocks: [
       heading('สรุปผลการติดตาม'),
+      ...(of.gap ? [{kind: 'text' as const, text: words('engagement.gap')}] : []),
       {
         kind: 'facts',
         rows: [

@@ -14,6 +14,7 @@ import type {Parts, Routes} from '../../../platform/slice.ts'
 import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import {fiscalYearOf, fiscalYearStart} from '../../../platform/thai/fiscal-year.ts'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
+import {hasGap} from '../../disposal/gap.store.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementAddress} from '../../engagement/engagement.ts'
 import {readerOf} from '../../reader.ts'
@@ -72,8 +73,9 @@ async function showPeriod(ctx: Ctx, parts: Parts): Promise<void> {
   const read = period.safeParse({...given})
   if (asked && read.success) {
     const found = await findingsReported(parts.db, {unitId, ...read.data})
+    const gap = await hasGap(parts.db, {unitId, from: read.data.from})
     const sheet = await sheetOf(parts, unitId, (unitName) => {
-      const of = {unitName, day: today, ...read.data}
+      const of = {unitName, day: today, gap, ...read.data}
       return {title: followUpReportTitle(of), document: followUpReport(found, of)}
     })
     return showDocument(ctx, parts, 'audit/print', {...sheet, back: findingsAddress})

@@ -1,0 +1,37 @@
+import type {ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import type {Parts} from '../../src/platform/slice.ts'
+import type {auditOffice} from './audit-office.ts'
+import {disposalsIn} from './disposals.ts'
+
+/** The first day on which what ended on the day of the tests has run out. */
+export const runOut = '2037-01-16'
+
+/** The lists of the chief auditor. */
+export async function listsOf(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
+  const {parts, staff, chief, governor} = office
+  const head = await staff('head-of-office', 'หัวหน้าสำนักงาน')
+  const lists = disposalsIn(t, parts, {chief: head.client, governor: governor.client})
+  const approved = async () => {
+    const list = await lists.listed(chief.client, 'audit')
+    await list.approve()
+    return list
+  }
+  return {
+    hold: lists.hold,
+    approved,
+    destroyed: async () => (await approved()).destroy(),
+    offered: () => lists.offered(chief.client, 'audit'),
+    on: (day: string) => Object.assign(parts.clock, {today: () => day}),
+  }
+}
+
+/** Every row of every table, as JSON. */
+export async function everyRow({db}: Parts): Promise<Map<string, string[]>> {
+  const all = new Map<string, string[]>()
+  for (const {name} of await db.introspection.getTables()) {
+    const {rows} = await sql`select * from ${sql.table(name)}`.execute(db)
+    all.set(name, rows.map((row) => JSON.stringify(row)).sort())
+  }
+  return all
+}
