@@ -8,15 +8,15 @@ type Records = Readonly<Record<string, readonly string[]>>
 
 /**
  * Deletes the papers for decision, issued papers, files and payloads of records, given as ids by subject. Their events
- * stay with their hashes, and each record that had any gets a last one.
+ * stay with their hashes, and each record that had any gets a last one. `kept`: the records whose issued papers stay.
  */
-export async function wipe(work: Work, records: Records): Promise<void> {
+export async function wipe(work: Work, records: Records, kept: readonly string[] = []): Promise<void> {
   await work.flush()
   for (const [subject, ids] of Object.entries(records))
     await inBatches([...ids], async (some) => {
       const decisions = await wipeDecisions(work, subject, some)
-      if (decisions.length > 0) await wipeSome(work, 'Decision', decisions)
-      await wipeSome(work, subject, some)
+      if (decisions.length > 0) await wipeSome(work, 'Decision', decisions, kept)
+      await wipeSome(work, subject, some, kept)
     })
 }
 
@@ -35,7 +35,7 @@ async function wipeDecisions({db}: Work, subject: string, ids: string[]): Promis
   return rows.map(({id}) => id)
 }
 
-async function wipeSome(work: Work, subject: string, ids: string[]): Promise<void> {
+async function wipeSome(work: Work, subject: string, ids: string[], kept: readonly string[]): Promise<void> {
   const {db} = work
   const of = <T extends 'file' | 'event'>(table: T) =>
     db
@@ -44,7 +44,8 @@ async function wipeSome(work: Work, subject: string, ids: string[]): Promise<voi
       .where('subjectId', 'in', ids)
   const idsOf = (rows: {id: string}[]) => rows.map(({id}) => id)
   const files = idsOf(await of('file').select('id').execute())
-  const papers = idsOf(await db.selectFrom('issuedPaper').select('id').where('subjectId', 'in', ids).execute())
+  const issued = await db.selectFrom('issuedPaper').select(['id', 'subjectId']).where('subjectId', 'in', ids).execute()
+  const papers = idsOf(issued.filter(({subjectId}) => !kept.includes(subjectId)))
   const events = await of('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['subjectId', 'unitId', 'eventPayload.eventId'])
