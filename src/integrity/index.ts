@@ -105,6 +105,7 @@ export const integrity: Slice = {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyPaper,
   },
+  disposes: {docket: async () => (await import('./disposal/disposable.store.ts')).disposableDockets},
   tiedTo: later(async () => (await import('./interest/tied.ts')).tiedByGiftOrInterest),
   async panels(parts, caller, of, lang) {
     if (of.subject === 'Official') return interestsPanel(parts, caller, of, lang)

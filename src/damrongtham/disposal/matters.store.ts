@@ -4,6 +4,7 @@ import {randomBytes} from 'node:crypto'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Disposable} from '../../platform/disposal/disposable.ts'
+import {holdsOn} from '../../platform/disposal/held.store.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
 import type {Work} from '../../platform/work.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
@@ -100,6 +101,15 @@ async function destroy(work: Work, id: string): Promise<void> {
       .execute()
   const emptied = {title: thai('disposal.placeholder'), what: '', searchText: '', spot: null, destroyedOn: work.today}
   for (const matter of rows.matters) await matters.update(work, matter, emptied)
+}
+
+/** What the centre has left of a matter that it handed over goes with the docket, unless it is held as a matter. */
+export async function destroyHandedOver(work: Work, docketIds: string[]): Promise<void> {
+  const holds = await holdsOn(work.db, 'matter')
+  const ties = work.db.selectFrom('handover').select('matterId').where('docketId', 'in', docketIds)
+  for (const {matterId} of await ties.where('cameOn', 'is', null).execute())
+    if (!holds.some(({scope, recordId}) => scope === 'kind' || recordId === matterId)) await destroy(work, matterId)
+  await work.flush()
 }
 
 export const disposableMatters: Disposable = {

@@ -5,9 +5,11 @@ import type {Listener} from '../../platform/work.ts'
 export const docketListener = (parts: Parts): Listener => ({
   hears: [docketSubject],
   async listen(work, events) {
-    const ids = events
-      .filter(({type}) => /\.step-(recorded|signed|withdrawn)$/.test(type))
-      .map(({subjectId}) => subjectId)
-    if (ids.length > 0) await (await import('./from-docket.ts')).hearFromDockets(work, parts, [...new Set(ids)])
+    const idsOf = (types: RegExp) => [
+      ...new Set(events.flatMap(({type, subjectId}) => (types.test(type) ? subjectId : []))),
+    ]
+    const [ids, gone] = [idsOf(/\.step-(recorded|signed|withdrawn)$/), idsOf(/^trail\.record\.destroyed$/)]
+    if (ids.length > 0) await (await import('./from-docket.ts')).hearFromDockets(work, parts, ids)
+    if (gone.length > 0) await (await import('../disposal/matters.store.ts')).destroyHandedOver(work, gone)
   },
 })

@@ -36,12 +36,20 @@ function byItself(ability: Ability, action: Action, scope: Scope): Expression<Sq
   return sql`(${canSome(ability, action, docketSubject) ? sql`(${byRole} or ${byDuty})` : byDuty} and ${notBarred(ability, scope)})`
 }
 
-/** The rows of `docket` in which he may do this. One that was joined to another tells that there is another. */
-export function may(ability: Ability, action: Action = 'read', {few = false} = {}): Expression<SqlBool> {
+/** One that was joined to another tells that there is another. */
+function withEarlier(ability: Ability, action: Action, few: boolean): Expression<SqlBool> {
   const earlier = sql`select 1 from docket as earlier where earlier.id = docket.joined_to_id`
   const knowsEarlier = sql`exists (${earlier} and ${byItself(ability, 'read', {table: 'earlier', few: true})})`
   return sql`(${byItself(ability, action, {table: 'docket', few})} and (docket.joined_to_id is null or ${knowsEarlier}))`
 }
+
+/** The rows of `docket` in which he may do this. In one that was destroyed nobody may do anything. */
+export const may = (ability: Ability, action: Action = 'read', {few = false} = {}): Expression<SqlBool> =>
+  sql`(docket.destroyed_on is null and ${withEarlier(ability, action, few)})`
+
+/** Those that he may read, and what is left of those that were destroyed. */
+export const countedFor = (db: Reader, ability: Ability) =>
+  db.selectFrom('docket').where(withEarlier(ability, 'read', false))
 
 export const docketsFor = (db: Reader, ability: Ability, action: Action = 'read') =>
   db.selectFrom('docket').where(may(ability, action))

@@ -9,7 +9,10 @@ import {addBar, guard} from './guard.ts'
 import {restand} from './held.ts'
 import type {DocketTable} from './tables.ts'
 
-export type Entry = Omit<Given<'docket'>, 'reference' | 'state' | 'desk' | 'caseOn' | 'closedOn' | 'joinedToId'>
+export type Entry = Omit<
+  Given<'docket'>,
+  'reference' | 'state' | 'desk' | 'caseOn' | 'closedOn' | 'joinedToId' | 'destroyedOn'
+>
 
 /** An official of the register, or somebody of whom only the name is sure. */
 export type NewAccused = Pick<PostHeld, 'name'> & Partial<PostHeld>

@@ -5,6 +5,7 @@ import {panelsOf} from '../../platform/panels.ts'
 import {recordSeen} from '../../platform/seen.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
+import {showDestroyedDocket} from '../disposal/destroyed.routes.ts'
 import {sectionsOf} from '../sections.ts'
 import {shownSteps, waysIn, withReturned} from '../step/step.page.ts'
 import {docketPage} from './docket.page.ts'
@@ -18,6 +19,7 @@ export function docketRoutes(router: Routes, parts: Parts): void {
 }
 
 async function showDocket(ctx: Ctx, parts: Parts): Promise<void> {
+  if (await showDestroyedDocket(ctx, parts)) return
   const opened = await openDocket(ctx, parts)
   const {docket} = opened
   const {caller, lang} = ctx.state

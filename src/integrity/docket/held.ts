@@ -34,9 +34,12 @@ export async function holdDocket(work: Work, id: string, action: Action): Promis
   return {...dossier, allowed: (await open(work, id, action)).allowed}
 }
 
-/** The same for what the program does by itself, or for somebody who was let in otherwise. */
-export const lockDocket = async (work: Work, id: string): Promise<Dossier> =>
-  dossierOf(work.db, await dockets.locked(work, id, null))
+/** The same for what the program does by itself, or for somebody who was let in otherwise. @throws Refusal not-found */
+export async function lockDocket(work: Work, id: string): Promise<Dossier> {
+  const docket = await dockets.locked(work, id, null)
+  if (docket.destroyedOn !== null) throw notFound()
+  return dossierOf(work.db, docket)
+}
 
 /** Brings a docket to where its steps and accused now put it. @returns it as it is afterwards */
 export async function restand(work: Work, id: string): Promise<Dossier> {

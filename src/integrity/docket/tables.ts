@@ -42,6 +42,7 @@ export type DocketTable = Recorded & {
   caseOn: Day | null
   closedOn: Day | null
   joinedToId: string | null
+  destroyedOn: Day | null
   version: number
 }
 

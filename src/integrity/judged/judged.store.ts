@@ -8,7 +8,12 @@ import type {DocketTable} from '../docket/tables.ts'
 export type Which = Parameters<JudgedSubject['facts']>[1]
 
 export function docketsToJudge(db: Reader, kind: DocketTable['kind'], which: Which) {
-  const query = db.selectFrom('docket').selectAll().where('kind', '=', kind).orderBy('id')
+  const query = db
+    .selectFrom('docket')
+    .selectAll()
+    .where('kind', '=', kind)
+    .where('destroyedOn', 'is', null)
+    .orderBy('id')
   if ('ids' in which) return query.where('id', 'in', which.ids).execute()
   return query
     .where('id', '>', which.after ?? '')
@@ -26,6 +31,7 @@ export function accusedToJudge(db: Reader, which: Which) {
     .where('accused.removedReason', 'is', null)
     .where('docket.kind', '=', 'complaint')
     .where('docket.caseOn', 'is not', null)
+    .where('docket.destroyedOn', 'is', null)
     .orderBy('accused.id')
   if ('ids' in which) return query.where('accused.id', 'in', which.ids).execute()
   return query

@@ -9,6 +9,7 @@ export const unbarredDocketOf = (db: Reader, ability: Ability, stepId: string) =
     .innerJoin('docketStep', 'docketStep.docketId', 'docket.id')
     .selectAll('docket')
     .where('docketStep.id', '=', stepId)
+    .where('docket.destroyedOn', 'is', null)
     .where(notBarred(ability))
     .executeTakeFirst()
 

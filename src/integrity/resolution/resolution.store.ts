@@ -42,6 +42,8 @@ export async function docketsTouched(db: Reader, events: readonly Recorded[]): P
     )
   const isAll = events.some(({subject}) => ['Committee', 'RoleGrant', 'Account', 'OfficialFamily'].includes(subject))
   const rows = await offered(db)
+    .innerJoin('docket', 'docket.id', 'docketStep.docketId')
+    .where('docket.destroyedOn', 'is', null)
     .select('docketStep.docketId')
     .distinct()
     .$if(!isAll, (query) =>

@@ -10,7 +10,7 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {endOfTime} from '../../platform/thai/day.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {inWork} from '../../platform/work.ts'
-import {docketsFor} from '../docket/access.store.ts'
+import {countedFor, docketsFor} from '../docket/access.store.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
@@ -57,7 +57,7 @@ async function readFigures(ctx: Ctx, {db, clock}: Parts, asked: Asked): Promise<
   const [{ability}, today, {year}] = [ctx.state.caller, clock.today(), asked]
   if (asked.edition === 'public') return {...asked, ...(await publicFigures(db, {ability}, year, today))}
   const least = await readSetting(db, 'integrity.smallestShown', today)
-  const read = await readYear(db, docketsFor(db, ability), year, endOfTime)
+  const read = await readYear(db, countedFor(db, ability), year, endOfTime)
   return {...asked, least, until: today, figures: figuresOf(read, year, today)}
 }
 

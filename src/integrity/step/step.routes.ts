@@ -12,6 +12,7 @@ import {readForm} from '../../platform/http/read-form.ts'
 import {conflict, notFound} from '../../platform/refusal.ts'
 import {recordSeen} from '../../platform/seen.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {showOrderLeft} from '../disposal/destroyed.routes.ts'
 import {knownDocket} from '../docket/access.store.ts'
 import {changeDocket} from '../docket/changing.ts'
 import {docketCrumbs} from '../docket/docket.page.ts'
@@ -115,6 +116,7 @@ async function showChange(ctx: Ctx, parts: Parts, name: string, field: FieldDefi
 }
 
 async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+  if (await showOrderLeft(ctx, parts)) return
   const opened = await openDocket(ctx, parts)
   const step = await stepIn(parts, opened, ctx.params.step)
   if (step.paper === null) throw notFound()

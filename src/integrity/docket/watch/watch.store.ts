@@ -13,6 +13,7 @@ export const docketsAfter = (db: Reader, after: string, of: {officialIds: string
     .selectFrom('docket')
     .selectAll()
     .where('id', '>', after)
+    .where('destroyedOn', 'is', null)
     .$if(of !== null, (query) => {
       const [officialIds, accountIds] = [
         ['', ...(of?.officialIds ?? [])],
