@@ -106,6 +106,7 @@ export const integrity: Slice = {
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyPaper,
   },
   disposes: {
+    docket: async () => (await import('./disposal/disposable.store.ts')).disposableDockets,
     gift: async () => (await import('./gift/disposable.store.ts')).disposableGifts,
     interest: async () => (await import('./interest/disposable.store.ts')).disposableInterests,
   },
