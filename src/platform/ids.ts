@@ -20,3 +20,6 @@ export const newId = (): string => next()
 
 /** What an id looks like; anything else in an address is simply not found. */
 export const idPattern = /^[0-9A-HJKMNP-TV-Z]{26}$/
+
+/** Stands for the number of a record that has none: short enough to be typed, and it names nobody. */
+export const codeOf = (id: string): string => id.slice(-8)

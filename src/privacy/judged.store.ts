@@ -1,11 +1,13 @@
 // Requests and breaches as facts for the rules.
+
 import type {Reader} from '../platform/db/database.ts'
+import {codeOf} from '../platform/ids.ts'
 import type {Subject, Term} from '../platform/rules/subject.ts'
 import type {JudgedSubject} from '../platform/slice.ts'
 import {bangkokDay} from '../platform/thai/day.ts'
 import {anyTable, type RowOf} from '../platform/with-events.ts'
 import {breachAddress, breachSubject, hourMs, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
-import {requestAddress, requestCode, requestSubject} from './request/request.ts'
+import {requestAddress, requestSubject} from './request/request.ts'
 
 function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
   db: Reader,
@@ -42,7 +44,7 @@ export const judgedRequest: JudgedSubject = {
     (await rowsOf(db, 'dataRequest', which)).map(({id, unitId, receivedOn, answeredOn}) => ({
       id,
       unitId,
-      label: `คำขอของเจ้าของข้อมูล ${requestCode(id)}`,
+      label: `คำขอของเจ้าของข้อมูล ${codeOf(id)}`,
       facts: {receivedOn, answeredOn},
     })),
   mend: requestAddress,

@@ -1,5 +1,4 @@
 import test, {type ExecutionContext} from 'ava'
-import {sql} from 'kysely'
 import {checkAll} from '../../src/compliance/index.ts'
 import {destroyDockets} from '../../src/integrity/disposal/destroy.store.ts'
 import {lockDocket} from '../../src/integrity/docket/held.ts'
@@ -16,13 +15,14 @@ import {serve} from '../support/app.ts'
 import {consoleCaller} from '../support/console.ts'
 import {onceOf} from '../support/database.ts'
 import {act} from '../support/decided.ts'
-import {at, disposalsIn, tablesWith} from '../support/disposals.ts'
+import {at, disposalsIn} from '../support/disposals.ts'
 import {type Colleague, docketOffice} from '../support/dockets.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {samples} from '../support/files.ts'
 import {htmlProblems} from '../support/html.ts'
 import {signedIn} from '../support/people.ts'
 import {byName, petitionsIn} from '../support/petitions.ts'
+import {rowsWith, tablesWith} from '../support/remains.ts'
 import {onDay} from '../support/secrecy.ts'
 import {subcommitteeOffice} from '../support/subcommittee.ts'
 
@@ -50,15 +50,6 @@ function within(t: ExecutionContext, office: Office) {
     return list.destroy()
   }
   return {...lists, write, closed, destroyAll, offered: () => lists.offered(office.head, 'docket')}
-}
-
-/** The rows of all tables in which a text stands. */
-async function rowsWith({db}: Parts, text: string): Promise<string[]> {
-  const found: string[] = []
-  for (const {name} of await db.introspection.getTables())
-    for (const row of (await sql`select * from ${sql.table(name)}`.execute(db)).rows)
-      if (JSON.stringify(row).includes(text)) found.push(`${name} ${JSON.stringify(row)}`)
-  return found.sort()
 }
 
 async function night(t: ExecutionContext, parts: Parts): Promise<void> {

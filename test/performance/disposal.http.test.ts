@@ -17,11 +17,11 @@ import {
   treasury,
 } from '../support/appraisals.ts'
 import {onceOf} from '../support/database.ts'
-import {at, disposalsIn, tablesWith} from '../support/disposals.ts'
+import {at, disposalsIn} from '../support/disposals.ts'
 import {htmlProblems} from '../support/html.ts'
 import {send} from '../support/meetings.ts'
 import {person} from '../support/people.ts'
-import {allRows, columnsLike, tablesAmong} from '../support/remains.ts'
+import {columnsLike, rowsWith, tablesAmong, tablesWith} from '../support/remains.ts'
 import {screeningCommittee} from '../support/screening.ts'
 
 const word = 'ควายเผือก'
@@ -90,7 +90,7 @@ test('a round goes with its forms and papers; files, plans and the next round st
   on(runOut)
   const list = await office.listed(hr, 'appraisal')
   await list.approve()
-  const before = await allRows(parts)
+  const before = await rowsWith(parts)
   for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'individual_plan'])
     t.true(tablesAmong(before, forms).includes(table), table)
   t.true((await tablesWith(parts, word)).includes('issued_paper'))
@@ -99,7 +99,7 @@ test('a round goes with its forms and papers; files, plans and the next round st
 
   t.deepEqual(await list.destroy(), ['destroyed'])
   await checkAll(parts, {full: true})
-  const after = await allRows(parts)
+  const after = await rowsWith(parts)
   t.deepEqual(tablesAmong(after, [word, 'พยาน รู้เห็น']), [])
   t.deepEqual(tablesAmong(after, forms), ['event'])
   t.deepEqual(tablesAmong(after, [idOf(round)]), ['appraisal_round', 'disposal_line', 'event', 'job'])

@@ -12,7 +12,7 @@ import {htmlProblems} from '../support/html.ts'
 import {send} from '../support/meetings.ts'
 import {person} from '../support/people.ts'
 import {breachesAt} from '../support/privacy.ts'
-import {allRows, columnsLike, tablesAmong} from '../support/remains.ts'
+import {columnsLike, rowsWith, tablesAmong} from '../support/remains.ts'
 
 const runOut = '2037-01-16'
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
@@ -72,13 +72,13 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   await list.approve()
   await checkAll(parts, {full: true})
   const asked = {parts, db: parts.db, provinceId: id(provinceName), fiscalYear: 2570, on: runOut, t: translator('th')}
-  const [before, figures] = [await allRows(parts), await privacyReport(asked)]
+  const [before, figures] = [await rowsWith(parts), await privacyReport(asked)]
   for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'issued_paper', 'event_payload'])
     t.true(tablesAmong(before, [word]).includes(table), table)
 
   t.deepEqual(await list.destroy(), ['destroyed'])
   await checkAll(parts, {full: true})
-  const after = await allRows(parts)
+  const after = await rowsWith(parts)
   t.deepEqual(tablesAmong(after, [word]), [])
   t.deepEqual(tablesAmong(after, [idOf(address)]), ['data_breach', 'disposal_line', 'event'])
   t.is(after.filter((line) => /^file(_chunk)? /.test(line)).length, 2)

@@ -1,4 +1,5 @@
 // Records about one person, which are deleted whole.
+
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '../../src/compliance/index.ts'
 import {drawLive} from '../../src/duties/evidence/live.ts'
@@ -11,12 +12,12 @@ import {runJobs} from '../../src/platform/jobs/index.ts'
 import {addDays, addYears, bangkokDay} from '../../src/platform/thai/day.ts'
 import {type Client, testParts} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
-import {destroying, pointingTo, rowsWith} from '../support/destroying.ts'
-import {tablesWith} from '../support/disposals.ts'
+import {destroying} from '../support/destroying.ts'
 import {docketOffice} from '../support/dockets.ts'
 import {samples} from '../support/files.ts'
 import {htmlProblems} from '../support/html.ts'
 import {lineOf, orderHead} from '../support/orders.ts'
+import {pointingTo, rowsWith, tablesWith} from '../support/remains.ts'
 
 const [word, other] = ['ควายเผือก', 'ช้างเผือก']
 const runOut = '2037-01-16'

@@ -1,6 +1,4 @@
 import type {ExecutionContext} from 'ava'
-import {sql} from 'kysely'
-import type {Parts} from '../../src/platform/slice.ts'
 import type {auditOffice} from './audit-office.ts'
 import {disposalsIn} from './disposals.ts'
 
@@ -24,14 +22,4 @@ export async function listsOf(t: ExecutionContext, office: Awaited<ReturnType<ty
     offered: () => lists.offered(chief.client, 'audit'),
     on: (day: string) => Object.assign(parts.clock, {today: () => day}),
   }
-}
-
-/** Every row of every table, as JSON. */
-export async function everyRow({db}: Parts): Promise<Map<string, string[]>> {
-  const all = new Map<string, string[]>()
-  for (const {name} of await db.introspection.getTables()) {
-    const {rows} = await sql`select * from ${sql.table(name)}`.execute(db)
-    all.set(name, rows.map((row) => JSON.stringify(row)).sort())
-  }
-  return all
 }

@@ -1,5 +1,4 @@
 import type {ExecutionContext} from 'ava'
-import {sql} from 'kysely'
 import {checkAll} from '../../src/compliance/index.ts'
 import {runJobs} from '../../src/platform/jobs/index.ts'
 import type {Parts} from '../../src/platform/slice.ts'
@@ -29,20 +28,4 @@ export function destroying(t: ExecutionContext, parts: Parts, {head, ...signers}
       return (await list.page()).lines.map(({href}: {href: string}) => href)
     },
   }
-}
-
-/** Every row in which a text stands, whatever its table. */
-export async function rowsWith({db}: Parts, text: string): Promise<string[]> {
-  const found: string[] = []
-  for (const {name} of await db.introspection.getTables())
-    for (const row of (await sql`select * from ${sql.table(name)}`.execute(db)).rows)
-      found.push(`${name} ${JSON.stringify(row)}`)
-  return found.filter((row) => row.includes(text)).sort()
-}
-
-/** The tables that point to any of these, on the embedded database. */
-export async function pointingTo({db}: Parts, tables: readonly string[]): Promise<string[]> {
-  const {rows} = await sql<{name: string}>`select distinct it.name from sqlite_schema as it,
-    pragma_foreign_key_list(it.name) as key where key."table" in (${sql.join(tables)}) order by 1`.execute(db)
-  return rows.map(({name}) => name)
 }

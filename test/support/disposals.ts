@@ -1,5 +1,4 @@
 import type {ExecutionContext} from 'ava'
-import {sql} from 'kysely'
 import {runJobs} from '../../src/platform/jobs/index.ts'
 import type {Parts} from '../../src/platform/slice.ts'
 import type {Client} from './app.ts'
@@ -60,12 +59,4 @@ export function disposalsIn(
     return {address, release}
   }
   return {offered, listed, hold}
-}
-
-/** The tables in which a text stands. */
-export async function tablesWith({db}: Parts, text: string): Promise<string[]> {
-  const found: string[] = []
-  for (const {name} of await db.introspection.getTables())
-    if (JSON.stringify((await sql`select * from ${sql.table(name)}`.execute(db)).rows).includes(text)) found.push(name)
-  return found.sort()
 }

@@ -1,14 +1,22 @@
+// What is left in the database, whatever the table.
 import {sql} from 'kysely'
 import {tablesOf} from '../../src/platform/db/dialect-tables.ts'
 import type {Parts} from '../../src/platform/slice.ts'
 
-/** Every row of every table as a line that begins with the table's name. */
-export async function allRows({db}: Parts): Promise<string[]> {
-  const lines: string[] = []
-  for (const [name = ''] of (await tablesOf(db)).map((line) => line.split(' ')))
-    for (const row of (await sql`select * from ${sql.table(name)}`.execute(db)).rows)
-      lines.push(`${name} ${JSON.stringify(row)}`)
-  return lines
+/** Every row of every table, as JSON. */
+export async function everyRow({db}: Parts): Promise<Map<string, string[]>> {
+  const all = new Map<string, string[]>()
+  for (const {name} of await db.introspection.getTables()) {
+    const {rows} = await sql`select * from ${sql.table(name)}`.execute(db)
+    all.set(name, rows.map((row) => JSON.stringify(row)).sort())
+  }
+  return all
+}
+
+/** The rows in which a text stands, each as a line that begins with its table's name. */
+export async function rowsWith(parts: Parts, text = ''): Promise<string[]> {
+  const lines = [...(await everyRow(parts))].flatMap(([name, rows]) => rows.map((row) => `${name} ${row}`))
+  return lines.filter((line) => line.includes(text)).sort()
 }
 
 /** The tables of those lines in which one of the texts stands. */
@@ -16,10 +24,19 @@ export const tablesAmong = (lines: string[], texts: string[]): string[] => [
   ...new Set(lines.filter((line) => texts.some((text) => line.includes(text))).map((line) => line.split(' ')[0] ?? '')),
 ]
 
+export const tablesWith = async (parts: Parts, text: string) => tablesAmong(await rowsWith(parts), [text])
+
 /** The columns with such a name, as `table.column`. */
 export async function columnsLike({db}: Parts, pattern: RegExp): Promise<string[]> {
   const tables = (await tablesOf(db)).map((line) => line.split(' '))
   return tables
     .flatMap(([name, ...columns]) => columns.map((each) => `${name}.${each}`))
     .filter((it) => pattern.test(it))
+}
+
+/** The tables that point to any of these, on the embedded database. */
+export async function pointingTo({db}: Parts, tables: readonly string[]): Promise<string[]> {
+  const {rows} = await sql<{name: string}>`select distinct it.name from sqlite_schema as it,
+    pragma_foreign_key_list(it.name) as key where key."table" in (${sql.join(tables)}) order by 1`.execute(db)
+  return rows.map(({name}) => name)
 }

@@ -1,10 +1,10 @@
 // Of an engagement that is destroyed, its number, kind, agency and days stay, with its place in the plan: so plans stay
 // carried out, and what it audited stays audited.
-
+import {forgetResults} from '../../compliance/index.ts'
 import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {lockRow} from '../../platform/db/dialect.ts'
-import type {Content, Disposable} from '../../platform/disposal/disposable.ts'
+import {type Content, type Disposable, wordsIn} from '../../platform/disposal/disposable.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
 import {endGrantsOverRecord} from '../../platform/identity/index.ts'
 import {translator} from '../../platform/messages/index.ts'
@@ -18,8 +18,6 @@ import {belongings, deleteWithin, idsWithin, removedWithin, writtenWithin} from 
 import {endedEngagements, referenceOf, undestroyed} from './ended.store.ts'
 
 const placeholder = translator('th')('disposal.placeholder')
-
-const judged = [judgedEngagement, judgedFinding].map(({subject}) => subject.name)
 
 const emptied = {
   title: placeholder,
@@ -39,7 +37,7 @@ const emptied = {
 /** What people wrote, without the name of whoever typed it; and the names of its auditors. */
 async function contentOf(db: Reader, id: string): Promise<Content> {
   const rows = await writtenWithin(db, await idsWithin(db, id))
-  const words = rows.flatMap(({recordedByName: _, ...row}) => Object.values(row).filter((is) => typeof is === 'string'))
+  const words = rows.flatMap(wordsIn)
   const officials = new Set(rows.map((row) => String(row.officialId ?? row.auditorId ?? '')))
   return {id, ids: [id], words: [...new Set(words), ...(await auditorNames(db, [...officials])).values()]}
 }
@@ -63,10 +61,8 @@ async function destroy(work: Work, id: string): Promise<void> {
   await wipe(work, records)
   await deleteWithin(db, ids)
   await inBatches([...ids.values()].flat(), (some) => db.deleteFrom('searchEntry').where('id', 'in', some).execute())
-  for (const table of ['ruleResult', 'ruleResultPast', 'ruleResultOfDay'] as const)
-    await inBatches([id, ...(ids.get('finding') ?? [])], (some) =>
-      db.deleteFrom(table).where('subject', 'in', judged).where('subjectId', 'in', some).execute(),
-    )
+  await forgetResults(db, judgedEngagement.subject.name, [id])
+  await forgetResults(db, judgedFinding.subject.name, ids.get('finding') ?? [])
   await engagements.update(work, row, {...emptied, endedOn: ended.endedOn, destroyedOn: today})
 }
 

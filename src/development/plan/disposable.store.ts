@@ -1,6 +1,8 @@
 // A plan ends with its year, finished or not, and goes with its activities.
+
 import {provinceOfUnit} from '../../personnel/index.ts'
-import {deletedWhole, wordsIn} from '../../platform/disposal/deleted.store.ts'
+import {deletedWhole} from '../../platform/disposal/deleted.store.ts'
+import {wordsIn} from '../../platform/disposal/disposable.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
 import {fiscalYearEnd} from '../../platform/thai/fiscal-year.ts'
 import {activitiesOf} from './plan.store.ts'

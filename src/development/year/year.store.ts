@@ -1,5 +1,4 @@
 // The counts of a year: needs, courses, plans, and the hours in people's files.
-
 import type {Expression} from 'kysely'
 import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '../../performance/index.ts'
 import {leftService} from '../../personnel/index.ts'

@@ -1,5 +1,4 @@
 // The standards and the advice given, for everybody who works in the province; his own questions with their answers.
-
 import {z} from 'zod'
 import {can} from '../../platform/access/ability.ts'
 import {showDeleted} from '../../platform/disposal/deleted.page.ts'

@@ -2,7 +2,7 @@
 import type {Ability} from '../../platform/access/ability.ts'
 import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
-import type {Disposable, Ended} from '../../platform/disposal/disposable.ts'
+import {type Disposable, type Ended, wordsIn} from '../../platform/disposal/disposable.ts'
 import {identityOf} from '../complainant/complainant.ts'
 import {docketsFor} from '../docket/access.store.ts'
 import {dockets, dossiersOf} from '../docket/docket.store.ts'
@@ -45,10 +45,6 @@ async function groups(db: Reader) {
 /** No paper waits for a signature, and nobody for the order that ends his suspension. */
 const isAtRest = (dossier: Dossier): boolean =>
   dossier.proposed.length === 0 && !dossier.accused.some((who) => suspensionOf({...dossier, who}))
-
-/** What people wrote, without the name of the officer who typed it. */
-const wordsIn = (row: object): string[] =>
-  Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
 export const disposableDockets: Disposable = {
   subject: docketSubject,

@@ -1,4 +1,5 @@
 // A round of appraisals: the rules that are announced before it begins, and the last day of each step.
+
 import {z} from 'zod'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {
@@ -9,6 +10,7 @@ import {
   wholeNumber,
   words,
 } from '../../platform/http/fields.ts'
+import {codeOf} from '../../platform/ids.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
@@ -53,7 +55,7 @@ export const roundName = (round: Named, {t}: {t: Translate}): string =>
 
 /** For disposal lists and holds. Its end tells apart the rounds of several units and kinds of staff. */
 export const roundCode = ({id, number, fiscalYear}: Pick<AppraisalRoundTable, 'id' | 'number' | 'fiscalYear'>) =>
-  `${number}/${fiscalYear}-${id.slice(-8)}`
+  `${number}/${fiscalYear}-${codeOf(id)}`
 
 export const bandsOf = ({bands}: Pick<AppraisalRoundTable, 'bands'>): Band[] => JSON.parse(bands) as Band[]
 

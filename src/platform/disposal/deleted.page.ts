@@ -1,9 +1,10 @@
 import {can} from '../access/ability.ts'
 import type {Ctx} from '../http/context.ts'
 import type {Crumb} from '../http/page.ts'
+import {codeOf} from '../ids.ts'
 import {notFound} from '../refusal.ts'
 import type {Parts} from '../slice.ts'
-import {codeOf, deletedById} from './deleted.store.ts'
+import {deletedById} from './deleted.store.ts'
 import {showDestroyed} from './destroyed.page.ts'
 
 /**

@@ -1,12 +1,14 @@
 // A record about one person is deleted whole. All that stays says that there was one, and of which year.
+
 import type {Ability} from '../access/ability.ts'
 import {visible} from '../access/visible.ts'
 import type {Reader} from '../db/database.ts'
 import {lockRow} from '../db/dialect.ts'
+import {codeOf} from '../ids.ts'
 import type {Day} from '../thai/day.ts'
 import {anyTable, type RowOf, type Table} from '../with-events.ts'
 import type {Work} from '../work.ts'
-import type {Disposable} from './disposable.ts'
+import {type Disposable, wordsIn} from './disposable.ts'
 
 declare module '../db/database.ts' {
   interface Database {
@@ -26,13 +28,6 @@ type Kind<Row> = {
   /** Wipes it, and deletes what belongs to it. */
   clear(work: Work, row: Row): Promise<Counted>
 }
-
-/** These records have no number, so the end of their id stands for one. */
-export const codeOf = (id: string): string => id.slice(-8)
-
-/** What people wrote, without the name of the officer who typed it. */
-export const wordsIn = (row: object): string[] =>
-  Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
 export function deletedWhole<T extends Table>(table: T, {subject, ...kind}: Kind<RowOf<T>>): Disposable {
   const all = (db: Reader) =>

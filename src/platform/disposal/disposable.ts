@@ -11,6 +11,10 @@ export type Ended = {id: string; reference: string; endedOn: Day}
 /** `ids`: its own, and those of the records that would go with it. `words`: all its text in which a name may stand. */
 export type Content = {id: string; ids: string[]; words: (string | null)[]}
 
+/** What people wrote, without the name of the officer who typed it. */
+export const wordsIn = (row: object): string[] =>
+  Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
+
 export type Disposable = {
   /** The record's name in abilities. */
   subject: string

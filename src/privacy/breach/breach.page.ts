@@ -1,4 +1,5 @@
 import {type Ability, can, canSome} from '../../platform/access/ability.ts'
+import {codeOf} from '../../platform/ids.ts'
 import {type Lang, type Translate, translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay, formatInstant} from '../../platform/thai/buddhist-date.ts'
@@ -10,7 +11,6 @@ import {breaches} from './breach.store.ts'
 import {
   type BreachTable,
   breachAddress,
-  breachCode,
   breachesAddress,
   breachSubject,
   owed,
@@ -113,7 +113,7 @@ export async function breachPage(parts: Parts, row: BreachTable, ability: Abilit
         kinds,
         risk: t(`dataBreach.risk.${row.risk}`),
         riskReason,
-        code: breachCode(row.id),
+        code: codeOf(row.id),
       }),
       card('notice', {nature, persons: row.persons?.toLocaleString('en') ?? null, contact, effects, measures}),
       card('sent', {notifiedAt: at(row.notifiedAt), lastSentOn: day(row.lastSentOn), letter, lateReason}),

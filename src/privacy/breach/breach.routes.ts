@@ -7,6 +7,7 @@ import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, changing, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {listPage} from '../../platform/http/list-page.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
+import {codeOf} from '../../platform/ids.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {panelsOf} from '../../platform/panels.ts'
 import {conflict, forbidden, notFound} from '../../platform/refusal.ts'
@@ -21,7 +22,7 @@ import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
 import {noticePaper, tellingPaper} from './breach.papers.ts'
 import {factFields, type StepName, stepNames, steps} from './breach.steps.ts'
 import {breaches} from './breach.store.ts'
-import {breachAddress, breachCode, breachesAddress, breachSubject} from './breach.ts'
+import {breachAddress, breachesAddress, breachSubject} from './breach.ts'
 
 const one = breachAddress(':id')
 
@@ -136,7 +137,7 @@ async function showBreach(ctx: Ctx, parts: Parts): Promise<void> {
   const {id, destroyedOn} = row
   if (destroyedOn) {
     const t = wordsFor(ctx)
-    const title = `${t('dataBreach.one')} ${breachCode(id)}`
+    const title = `${t('dataBreach.one')} ${codeOf(id)}`
     return showDestroyed(ctx, parts, {subject: breachSubject, id, title, above: breachCrumbs(t), destroyedOn})
   }
   const [page, files, panels, history] = await Promise.all([

@@ -42,9 +42,6 @@ export const breachSubject = 'DataBreach'
 export const breachesAddress = `${privacyAddress}/breaches`
 export const breachAddress = (id: string): string => `${breachesAddress}/${id}`
 
-/** For disposal lists and holds, which name nobody. */
-export const breachCode = (id: string): string => id.slice(-8)
-
 export const hourMs = 3_600_000
 export const hoursLater = (instant: string, hours: number): string =>
   new Date(Date.parse(instant) + hours * hourMs).toISOString()

@@ -1,14 +1,16 @@
 // Of a breach that is destroyed, its kinds, risk, number of persons and days stay, so that the figures of its year do.
+
 import {forgetResults} from '../../compliance/index.ts'
 import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Disposable} from '../../platform/disposal/disposable.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
+import {codeOf} from '../../platform/ids.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {bangkokDay} from '../../platform/thai/day.ts'
 import {judgedBreach} from '../judged.store.ts'
 import {breaches} from './breach.store.ts'
-import {type BreachTable, breachCode, breachSubject, owed} from './breach.ts'
+import {type BreachTable, breachSubject, owed} from './breach.ts'
 
 const emptied = {
   riskReason: null,
@@ -51,11 +53,11 @@ export const disposableBreaches: Disposable = {
       .execute()
     const ended = []
     for (const row of rows.filter((each) => owed(each).length === 0))
-      ended.push({id: row.id, reference: breachCode(row.id), endedOn: await lastDayOf(db, row)})
+      ended.push({id: row.id, reference: codeOf(row.id), endedOn: await lastDayOf(db, row)})
     return ended.filter(({endedOn}) => endedOn <= until).sort((a, b) => a.endedOn.localeCompare(b.endedOn))
   },
   numbered: async (db, ability, code) =>
-    (await there(db, ability).execute()).find(({id}) => breachCode(id) === code.toUpperCase())?.id,
+    (await there(db, ability).execute()).find(({id}) => codeOf(id) === code.toUpperCase())?.id,
   async contents({db}, ids) {
     const rows = await db.selectFrom('dataBreach').selectAll().where('id', 'in', ids).execute()
     return rows.map((row) => ({id: row.id, ids: [row.id], words: written.map((name) => row[name])}))

@@ -1,11 +1,13 @@
 // Of a request that is destroyed, its kind, days and outcome stay.
+
 import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Disposable} from '../../platform/disposal/disposable.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
+import {codeOf} from '../../platform/ids.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {requests} from './request.store.ts'
-import {requestCode, requestSubject} from './request.ts'
+import {requestSubject} from './request.ts'
 
 const there = (db: Reader, ability: Ability) => requests.all(db, ability).where('destroyedOn', 'is', null)
 
@@ -18,10 +20,10 @@ export const disposableRequests: Disposable = {
       .orderBy('answeredOn')
       .orderBy('id')
       .execute()
-    return rows.map((row) => ({id: row.id, reference: requestCode(row.id), endedOn: row.answeredOn ?? until}))
+    return rows.map((row) => ({id: row.id, reference: codeOf(row.id), endedOn: row.answeredOn ?? until}))
   },
   numbered: async (db, ability, code) =>
-    (await there(db, ability).execute()).find(({id}) => requestCode(id) === code.toUpperCase())?.id,
+    (await there(db, ability).execute()).find(({id}) => codeOf(id) === code.toUpperCase())?.id,
   async contents({db}, ids) {
     const rows = await db.selectFrom('dataRequest').selectAll().where('id', 'in', ids).execute()
     return rows.map(({id, applicant, contact, words, answer}) => ({

@@ -1,5 +1,6 @@
 import {officialAddress} from '../../personnel/index.ts'
 import {can, canSome} from '../../platform/access/ability.ts'
+import {codeOf} from '../../platform/ids.ts'
 import {type Lang, translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
@@ -15,7 +16,6 @@ import {
   type RequestTable,
   requestAddress,
   requestBadge,
-  requestCode,
   requestSubject,
   requestsAddress,
 } from './request.ts'
@@ -126,7 +126,7 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
     ],
     cards: [
       card('dataRequest.one', {
-        code: requestCode(row.id),
+        code: codeOf(row.id),
         applicant,
         contact,
         identifiedBy,

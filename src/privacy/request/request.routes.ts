@@ -8,6 +8,7 @@ import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, changing, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
+import {codeOf} from '../../platform/ids.ts'
 import {panelsOf} from '../../platform/panels.ts'
 import {conflict, forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
@@ -31,7 +32,7 @@ import {
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerPaper} from './request.paper.ts'
 import {requests} from './request.store.ts'
-import {requestAddress, requestCode, requestKinds, requestSubject, requestsAddress} from './request.ts'
+import {requestAddress, requestKinds, requestSubject, requestsAddress} from './request.ts'
 
 const one = requestAddress(':id')
 const field = fieldsIn('dataRequest')
@@ -167,7 +168,7 @@ async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
     return showDestroyed(ctx, parts, {
       subject: requestSubject,
       id,
-      title: `${t('dataRequest.one')} ${requestCode(id)}`,
+      title: `${t('dataRequest.one')} ${codeOf(id)}`,
       above,
       destroyedOn,
     })

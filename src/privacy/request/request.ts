@@ -37,9 +37,6 @@ export const requestSubject = 'DataRequest'
 export const requestsAddress = `${privacyAddress}/requests`
 export const requestAddress = (id: string): string => `${requestsAddress}/${id}`
 
-/** What a hold or a disposal list calls it. */
-export const requestCode = (id: string): string => id.slice(-8)
-
 /** What an official can ask of his own data. */
 export const ownWays = (officialId: string) => ({
   see: `${requestsAddress}/own`,

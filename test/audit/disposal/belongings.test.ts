@@ -7,11 +7,11 @@ import {planJob, runJobs} from '../../../src/platform/jobs/index.ts'
 import {translator} from '../../../src/platform/messages/index.ts'
 import {verifyTrail} from '../../../src/platform/trail/index.ts'
 import {serve, testParts} from '../../support/app.ts'
-import {everyRow} from '../../support/audit-disposals.ts'
 import {onceOf} from '../../support/database.ts'
 import {at, disposalsIn} from '../../support/disposals.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
+import {everyRow} from '../../support/remains.ts'
 
 const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 const going = belongings.map(({table}) => inSql(table))
