@@ -331,3 +331,14 @@ function joined(pages: readonly string[], heads: readonly string[], expected: st
   }
   return text
 }
+
+once('a paper is the same for a reader whose pages are in English', async (t) => {
+  const sheetIn = (html: string) => meant(/<main.*<\/main>/s.exec(html)?.[0] ?? '').replace(/<[^>]*>|\s/g, '')
+  const others: string[] = []
+  for (const {kind, address, html, reader} of house.papers) {
+    const {text} = await as(reader).get(`${address}${address.includes('?') ? '&' : '?'}lang=en`)
+    t.regex(text, /<html lang="en"/)
+    if (sheetIn(text) !== sheetIn(html)) others.push(kind)
+  }
+  t.deepEqual(others, [])
+})

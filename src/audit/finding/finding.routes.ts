@@ -4,6 +4,7 @@ import {filesFor} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {idPattern} from '../../platform/ids.ts'
+import {translator} from '../../platform/messages/index.ts'
 import {panelsOf} from '../../platform/panels.ts'
 import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
@@ -59,7 +60,7 @@ async function showFinding(ctx: Ctx, parts: Parts): Promise<void> {
 
 async function showSheet(ctx: Ctx, parts: Parts): Promise<void> {
   const row = await findingOf(ctx, parts)
-  const title = findingName(row, wordsFor(ctx))
+  const title = findingName(row, translator('th'))
   const heard = await heardBlocks(parts.db, row, parts.clock.today())
   const document = shownDocument(
     row.engagementId === null

@@ -5,6 +5,7 @@ import type {Ctx} from '../../platform/http/context.ts'
 import {filtersPage, isFetched} from '../../platform/http/filters-page.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
+import {translator} from '../../platform/messages/index.ts'
 import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {unitsWithin} from '../official/list/list.ts'
@@ -30,7 +31,7 @@ export function establishmentRoutes(router: Routes, parts: Parts): void {
     show(ctx as Ctx, parts, 'personnel/position/establishment', establishmentPage(read, wordsOf(ctx as Ctx)))
   })
   router.get(`${establishmentAddress}/print`, async (ctx) => {
-    const paper = establishmentPaper(await readTable(ctx as Ctx, parts), {lang: 'th', t: wordsFor(ctx as Ctx)})
+    const paper = establishmentPaper(await readTable(ctx as Ctx, parts), {lang: 'th', t: translator('th')})
     await showDocument(ctx as Ctx, parts, 'personnel/position/establishment-print', paper)
   })
   router.get(`${establishmentAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))

@@ -6,6 +6,7 @@ import type {Ctx} from '../../platform/http/context.ts'
 import {filtersPage, isFetched} from '../../platform/http/filters-page.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
+import {translator} from '../../platform/messages/index.ts'
 import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {readPlace} from '../day-place.ts'
@@ -27,7 +28,7 @@ export function retirementRoutes(router: Routes, parts: Parts): void {
   })
   router.get(`${retirementsAddress}/print`, async (ctx) => {
     const read = await readList(ctx as Ctx, parts, onPaper)
-    const paper = retirementsPaper(read, wordsFor(ctx as Ctx))
+    const paper = retirementsPaper(read, translator('th'))
     await showDocument(ctx as Ctx, parts, 'personnel/official/retirements-print', paper)
   })
   router.get(noticeAddress, (ctx) => printNotice(ctx as Ctx, parts))

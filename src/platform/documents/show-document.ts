@@ -45,10 +45,12 @@ export async function sendPaper(
   const thai = digits === 'thai'
   const filled = {...model, layout: layoutModel(ctx, parts), sheet: {...toolsOf(ctx, thai), notes: kept.notes}}
   const page = parts.render(view, filled, ctx.state.lang)
-  const drawn = () => kept.main ?? readSheet(page)
+  // a paper is Thai, also where the tools around it are not
+  const isThai = ctx.state.lang === 'th'
+  const drawn = () => kept.main ?? readSheet(isThai ? page : parts.render(view, filled, 'th'))
   if (as !== 'word') {
     ctx.type = 'html'
-    const isRedrawn = thai || kept.main || page.includes('<thead>')
+    const isRedrawn = thai || kept.main || !isThai || page.includes('<thead>')
     ctx.body = isRedrawn ? withSheet(page, withLabels(thai ? withThaiDigits(drawn()) : drawn())) : page
     return
   }
