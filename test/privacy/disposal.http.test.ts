@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
+import shipped from '../../rules/parameters/retention.json' with {type: 'json'}
 import {countMatters} from '../../src/damrongtham/report/report.store.ts'
 import {periodOf} from '../../src/damrongtham/report/report.ts'
 import {system} from '../../src/platform/access/actor.ts'
@@ -7,7 +8,7 @@ import {storeFile} from '../../src/platform/files/index.ts'
 import {planJob, runJobs} from '../../src/platform/jobs/index.ts'
 import {addDays} from '../../src/platform/thai/day.ts'
 import {verifyTrail} from '../../src/platform/trail/index.ts'
-import {keptUntil, runOutBy} from '../../src/privacy/retention/retention.ts'
+import {keptUntil, offeredKinds, runOutBy} from '../../src/privacy/retention/retention.ts'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {at, disposalsIn} from '../support/disposals.ts'
@@ -178,7 +179,7 @@ test('a list that is rejected or given up destroys nothing, and its records can 
 })
 
 test('a period is no shorter than the law asks, and a longer one holds for an approved list', async (t) => {
-  const {head, dpo, listed} = await office(t, 1)
+  const {parts, head, dpo, listed} = await office(t, 1)
   const list = await listed(head)
   await list.approve()
   const set = (years: number, who = dpo, kind = 'matter') =>
@@ -197,7 +198,12 @@ test('a period is no shorter than the law asks, and a longer one holds for an ap
     t.regex((await who.get(page)).text, /งานสารบรรณ.{0,40}ยังไม่ได้ตรวจสอบกับตัวบท/, page)
   const {kinds} = (await head.getJson(`${at}/retention`)).json()
   const of = Object.fromEntries(kinds.map((row: Record<string, string>) => [row.kind, [row.period, row.way]]))
-  t.like(of, {matter: ['15 ปี', 'list'], docket: ['10 ปี', 'cannot'], order: ['ตลอดไป', 'never']})
+  t.like(of, {matter: ['15 ปี', 'list'], docket: ['10 ปี', 'list'], order: ['ตลอดไป', 'never']})
+  const ending = shipped.kinds.filter(({years, lister}) => years && lister).map(({kind}) => kind)
+  t.deepEqual(
+    [offeredKinds(parts), kinds.filter(({way}: never) => way === 'list').map(({kind}: never) => kind)],
+    [ending, ending],
+  )
 })
 
 test('after a fault each record is whole or gone, and the list is carried on', async (t) => {

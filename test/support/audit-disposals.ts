@@ -12,10 +12,12 @@ export async function listsOf(t: ExecutionContext, office: Awaited<ReturnType<ty
   const lists = disposalsIn(t, parts, {chief: head.client, governor: governor.client})
   const approved = async () => {
     const list = await lists.listed(chief.client, 'audit')
-    await list.approve()
+    t.is(await list.sign(governor.client, {outcome: 'approve'}), 200)
     return list
   }
   return {
+    head: head.client,
+    listed: () => lists.listed(chief.client, 'audit'),
     hold: lists.hold,
     approved,
     destroyed: async () => (await approved()).destroy(),

@@ -18,6 +18,7 @@ import {disposals, lines, linesOf, listedIds, nextNumber, yearsOf} from './reten
 import {
   type DisposalTable,
   destroyJob,
+  directKinds,
   disposableOf,
   disposalAddress,
   disposalPaper,
@@ -77,7 +78,8 @@ export async function listForDisposal(work: Work, parts: Parts, kind: string, gi
   const disposalId = await disposals.add(work, null, {unitId, kind, year, number, years, state: 'proposed'}, 'proposed')
   const listed = chosen.map(({id, ...line}) => ({...line, disposalId, recordId: id, fate: 'listed' as const}))
   await lines.addAll(work, listed, 'listed', {unitId})
-  await propose(work, parts, {matter: disposalPaper, subjectId: disposalId, route: null, note: given.note})
+  const route = directKinds.includes(kind) ? 'direct' : null
+  await propose(work, parts, {matter: disposalPaper, subjectId: disposalId, route, note: given.note})
   return disposalId
 }
 

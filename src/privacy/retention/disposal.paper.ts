@@ -48,6 +48,7 @@ export const proposedList: PaperKind = {
         {office: 'governor', kind: 'decision'},
       ],
     },
+    {id: 'direct', label: 'role.governor', steps: [{office: 'governor', kind: 'decision'}]},
   ],
   href: disposalAddress,
   doubt: async (_db, _id, t) => leastInWords(t),

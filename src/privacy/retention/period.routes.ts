@@ -22,7 +22,6 @@ import {
   leastInWords,
   mostYears,
   newDisposalAddress,
-  offeredKinds,
   passing,
   periodAddress,
   periodSubject,
@@ -75,7 +74,6 @@ async function showPeriods(ctx: Ctx, parts: Parts): Promise<void> {
     holds.all(db, ability).where('scope', '=', 'kind').where('releasedOn', 'is', null).execute(),
     Promise.all(Object.values(passing).map((key) => readSetting(db, key, parts.clock.today()))),
   ])
-  const offered = offeredKinds(parts)
   const row = (kind: string, way: string, period: string, basis: string) => ({
     kind,
     way,
@@ -94,12 +92,7 @@ async function showPeriods(ctx: Ctx, parts: Parts): Promise<void> {
     const set = own.find((each) => each.kind === kind)
     const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${law.certainty}`)
     return {
-      ...row(
-        kind,
-        offered.includes(kind) ? 'list' : 'cannot',
-        t('retention.years', {years: set?.years ?? years}),
-        basis,
-      ),
+      ...row(kind, 'list', t('retention.years', {years: set?.years ?? years}), basis),
       change: canSome(ability, 'keep', periodSubject) ? periodAddress(kind) : null,
     }
   })

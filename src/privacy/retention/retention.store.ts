@@ -4,6 +4,7 @@ import {translator} from '../../platform/messages/index.ts'
 import {namesFrom, noun} from '../../platform/noun.ts'
 import {withEvents} from '../../platform/with-events.ts'
 import {
+  directKinds,
   disposalAddress,
   disposalSubject,
   holdAddress,
@@ -26,8 +27,11 @@ function abilities({allow, provinces, actor}: Abilities): void {
   const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
   allow('read', periodSubject, of(...approvers, ...kinds.flatMap(({lister}) => lister ?? [])))
   allow('keep', periodSubject, of('privacy-officer'))
-  allow('read', disposalSubject, of(...approvers))
-  allow('read', holdSubject, {scope: {$ne: 'person'}, ...of(...approvers)})
+  for (const role of approvers) {
+    const theirs = {...of(role), ...(role !== 'governor' && {kind: {$nin: directKinds}})}
+    allow('read', disposalSubject, theirs)
+    allow('read', holdSubject, {scope: {$ne: 'person'}, ...theirs})
+  }
   allow(['read', 'place', 'release'], holdSubject, of('privacy-officer'))
   for (const {kind, lister} of kinds) {
     if (!lister || provinces(lister).length === 0) continue

@@ -74,8 +74,10 @@ export const leastInWords = (t: Translate): string =>
     certainty: t(`rules.certainty.${law.certainty}`),
   })
 
-/** `years` null: for ever. `lister`: who makes its lists, where Mukda can destroy it. */
-export const kinds = shipped.kinds as {kind: string; years: number | null; lister?: Role}[]
+/** `years` null: for ever. `lister`: who makes its lists. `direct`: they go to the governor past all whom he has audited. */
+export const kinds = shipped.kinds as {kind: string; years: number | null; lister?: Role; direct?: true}[]
+
+export const directKinds = kinds.flatMap(({kind, direct}) => (direct ? kind : []))
 
 /** These are no papers of the office. They go by night after the days of their setting, unless their kind is held. */
 export const passing = {'working-copy': 'imports.keptDays', 'traffic-log': 'traffic.keptDays'} as const

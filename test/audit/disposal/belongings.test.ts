@@ -60,7 +60,7 @@ test('the engagements of the example go one without the other, and then all; wha
     things.map(await readTrackRecords(db, unitId)).flatMap((it) => (it.audits.length > 0 ? [it.lastAuditedOn] : []))
   async function destroy() {
     const list = await listed(auditor, 'audit')
-    await list.approve()
+    t.is(await list.sign(governor, {outcome: 'approve'}), 200)
     t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']))
   }
   const [audited, first] = [await lastAudited(), await everyRow(parts)]

@@ -199,6 +199,19 @@ test('an audit is held by its number, its kind, and anybody who is named in it o
   t.deepEqual((await asked('1/2570')).text, (await asked('9/2570')).text)
 })
 
+test('the Chief, who is audited, neither signs nor sees the lists and holds of audits', async (t) => {
+  const office = await audited(t)
+  const {chief, governor, bring} = office
+  const {on, listed, hold, head} = await listsOf(t, office)
+  await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
+  on(runOut)
+  const list = await listed()
+  const held = await hold(chief.client, 'record', {kind: 'audit', reference: '1/2570'})
+  for (const {address} of [list, held])
+    t.deepEqual([(await head.get(address)).status, (await governor.client.get(address)).status], [404, 200])
+  t.is(await list.sign(head, {outcome: 'agree'}), 404)
+})
+
 test('an audit stays until the one that holds its file as evidence is gone', async (t) => {
   const office = await auditedAgency(t)
   const {parts, unit, agency, chief, contact, address, engagementId, bring} = office
