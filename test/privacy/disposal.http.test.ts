@@ -140,6 +140,17 @@ test('what is held is not listed; a hold or a reopening after the approval keeps
   t.deepEqual(await offered(head), ids.slice(0, 2))
 })
 
+test('a hold finds a person however his title was typed, and a title is no first name', async (t) => {
+  const {head, dpo, ids, offered, hold} = await office(t, 2)
+  for (const title of ['นางสาว ', 'น.ส. ', 'นาย ', 'ดร.', 'ผศ.ดร. ', 'ว่าที่ ร.ต.หญิง ', 'พ.ต.อ. ']) {
+    const {release} = await hold(dpo, 'person', {person: `${title}บัว ที่ก`})
+    t.deepEqual(await offered(head), ids.slice(1), title)
+    await release()
+  }
+  for (const person of ['นาย ก', 'นางสาว บัว'])
+    t.is((await dpo.postJson(`${at}/holds/new/person`, {person, reason: 'คดี'})).status, 422, person)
+})
+
 test('nobody sees both a hold on a person and the list that it shortens', async (t) => {
   const {head, officer, dpo, governor, listed, hold} = await office(t, 2)
   const person = await hold(dpo, 'person', {person: 'บัว ที่ก'})

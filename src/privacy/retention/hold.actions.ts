@@ -6,11 +6,10 @@ import {readForm} from '../../platform/http/read-form.ts'
 import {conflict, forbidden} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {arabicDigits} from '../../platform/thai/digits.ts'
-import {bareName} from '../../platform/thai/same-name.ts'
 import type {Work} from '../../platform/work.ts'
 import {lockRetention} from './disposal.actions.ts'
 import {holds} from './retention.store.ts'
-import {disposableOf, holdSubject, offeredKinds, passing} from './retention.ts'
+import {disposableOf, holdSubject, offeredKinds, passing, untitled} from './retention.ts'
 
 export const scopes = ['record', 'person', 'kind'] as const
 export type Scope = (typeof scopes)[number]
@@ -31,7 +30,7 @@ export const mayHoldPeople = (ability: Ability, unitId: string | null): boolean 
 const reason = requiredText(2000)
 
 const personInput = alsoBetween(z.object({person: requiredText(240), reason}), ({person}) =>
-  person === undefined || bareName(person).includes(' ') ? [] : [problemAt('person', 'hold.problem.wholeName')],
+  person === undefined || untitled(person).includes(' ') ? [] : [problemAt('person', 'hold.problem.wholeName')],
 )
 
 type Body = Parameters<typeof readForm>[1]
@@ -47,7 +46,8 @@ export async function placeHold(work: Work, parts: Parts, scope: Scope, body: Bo
   if (scope === 'kind') return add(readForm(z.object({kind: choice(kinds), reason}), body))
   const kind = kinds.find((each) => each === body.kind)
   const typed = arabicDigits(optionalText(40).safeParse(body.reference).data ?? '').replaceAll(' ', '')
-  const recordId = kind && typed && (await (await disposableOf(parts, kind)).numbered(work.db, work.ability, typed))
+  const recordId =
+    kind && typed && (await (await disposableOf(parts, kind)).numbered(work.db, work.ability, typed, work.today))
   const unknown = recordId === undefined && kind ? [problemAt('reference', 'hold.problem.unknown')] : []
   const given = readForm(z.object({kind: choice(kinds), reference: requiredText(40), reason}), body, unknown)
   const held = {...given, reference: typed, recordId}

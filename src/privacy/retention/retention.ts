@@ -9,6 +9,7 @@ import type {Parts} from '../../platform/slice.ts'
 import {addDays, addYears, type Day} from '../../platform/thai/day.ts'
 import {bareName} from '../../platform/thai/same-name.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
+import {splitTitle} from '../../platform/thai/title.ts'
 import {privacyAddress, privacyCrumb, type Recorded} from '../privacy.ts'
 
 declare module '../../platform/db/database.ts' {
@@ -102,8 +103,12 @@ export function runOutBy(today: Day, years: number): Day {
   return keptUntil(day, years) < today ? day : addDays(day, -1)
 }
 
+/** Also without a title that stands apart, or any that is abbreviated: a record may have another or none. */
+export const untitled = (person: string): string =>
+  bareName(splitTitle(person)?.rest ?? person).replace(/^.*\. ?(หญิง )?(?=\S+ \S)/, '')
+
 /** Whether a person's whole name stands in a text, with whatever title and spaces. */
-export const names = (text: string, person: string): boolean => searchText(text).includes(searchText(bareName(person)))
+export const names = (text: string, person: string): boolean => searchText(text).includes(searchText(untitled(person)))
 
 export const isHeld = ({ids, words}: Content, holds: readonly HoldTable[]): boolean =>
   holds.some(
