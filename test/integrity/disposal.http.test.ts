@@ -5,6 +5,7 @@ import {lockDocket} from '../../src/integrity/docket/held.ts'
 import {readYear} from '../../src/integrity/statistics/statistics.store.ts'
 import {figuresOf} from '../../src/integrity/statistics/statistics.ts'
 import {atWork, type NewStep, writeStep} from '../../src/integrity/step/step-write.ts'
+import {newId} from '../../src/platform/ids.ts'
 import {planJob, runJobs} from '../../src/platform/jobs/index.ts'
 import {allRecorded} from '../../src/platform/seen.ts'
 import {changeSetting} from '../../src/platform/settings/setting.actions.ts'
@@ -231,6 +232,40 @@ test('a docket that concerns somebody who sees lists or holds is on none, until 
   t.deepEqual(await offered(), [dockets[0]?.id])
 })
 
+test('a role or a mandate keeps a docket off the lists until its last day, also before its first', async (t) => {
+  const office = await docketOffice(t)
+  const {parts, head, province: unitId, colleague} = office
+  const {closed, offered, hold, listed} = within(t, office)
+  const [auditor, acting, recalled, coming] = [
+    await colleague('ตรวจ สอบดี', ['auditor']),
+    await colleague('รักษา การแทน'),
+    await colleague('ถอน คืนแล้ว'),
+    await colleague('จะมา ภายหลัง', ['deputy-governor']),
+  ]
+  const grantOf = ({accountId}: Colleague) => parts.db.updateTable('roleGrant').where('accountId', '=', accountId)
+  await grantOf(auditor).set({toDay: runOut}).execute()
+  await grantOf(coming).set({fromDay: '2038-01-01'}).execute()
+  const order = {orderNumber: '1/2570', orderedOn: '2027-01-01', fromDay: '2027-01-01', awaitsSecond: 0, version: 1}
+  const place = {kind: 'acting-for', office: 'governor', position: 'ปลัดจังหวัด', unitId, agencies: '[]'} as const
+  for (const days of [
+    {accountId: acting.accountId, toDay: runOut},
+    {accountId: recalled.accountId, endedOn: '2037-01-17'},
+  ])
+    await parts.db
+      .insertInto('mandate')
+      .values({id: newId(), ...order, ...place, ...days, recordedByName: '', recordedAt: parts.clock.now()})
+      .execute()
+  const dockets = []
+  for (const who of [auditor, acting, recalled, coming]) dockets.push(await closed({}, [who]))
+  onDay(parts, runOut)
+  t.deepEqual(await offered(), [])
+  onDay(parts, '2037-01-17')
+  const list = await listed(head, 'docket')
+  await list.approve()
+  await hold(head, 'record', {kind: 'docket', reference: dockets[0]?.reference ?? ''})
+  t.deepEqual(await list.destroy(), ['held', 'destroyed', 'destroyed'])
+})
+
 test('a hold keeps a docket by its number, that of a joined one, or a name in it', async (t) => {
   const office = await docketOffice(t)
   const {parts, head, officer, accused, colleague} = office
@@ -267,30 +302,61 @@ test('a hold keeps a docket by its number, that of a joined one, or a name in it
   t.deepEqual(await offered(), [])
 })
 
-test('what the centre has left of a matter goes with the docket, unless it came back or is held', async (t) => {
+test('what the centre has left of a matter goes with the docket, unless it came back; a hold on it keeps both', async (t) => {
   const office = await docketOffice(t)
   const {parts, colleague} = office
   const {write, destroyAll, hold} = within(t, office)
   const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])
   const {send, take, rowOf} = await petitionsIn(t, {...office, officer: clerk})
-  const matters = []
+  const [matters, holds] = [[], []] as [Awaited<ReturnType<typeof send>>[], Awaited<ReturnType<typeof hold>>[]]
   for (const title of [word, 'กลับมาที่ศูนย์', 'มีคดี']) {
     const matter = await send({...byName, title, what: title})
     await take(matter, 'noting', {words: title})
-    if (title === 'มีคดี') await hold(clerk, 'record', {kind: 'matter', reference: matter.reference})
+    if (title === 'มีคดี') holds.push(await hold(clerk, 'record', {kind: 'matter', reference: matter.reference}))
     await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
     const {id} = await parts.db.selectFrom('docket').select('id').where('title', '=', title).executeTakeFirstOrThrow()
     await write(id, matters.length === 1 ? {kind: 'sent-on', details: {to: 'ศูนย์', route: 'service'}} : shelved)
     matters.push(matter)
   }
-  t.deepEqual(await destroyAll(), ['destroyed', 'destroyed', 'destroyed'])
+  t.deepEqual(await destroyAll(), ['destroyed', 'destroyed'])
   t.deepEqual(await tablesWith(parts, word), [])
   const rows = await Promise.all(matters.map(({id}) => rowOf(id)))
   t.like(rows, [{destroyedOn: runOut}, {destroyedOn: null, title: 'กลับมาที่ศูนย์'}, {destroyedOn: null}])
   for (const {address} of matters) t.is((await clerk.get(address)).status, 200)
-  t.is((await office.nobody.postJson('/tell/follow', {code: matters[0].code})).status, 422)
+  t.is((await office.nobody.postJson('/tell/follow', {code: matters[0]?.code})).status, 422)
+  await holds[0]?.release()
+  t.deepEqual(await destroyAll(), ['destroyed'])
+  t.like(await rowOf(matters[2]?.id ?? ''), {destroyedOn: runOut})
   t.true((await verifyTrail(parts.db)).ok)
 })
+
+for (const why of ['person', 'kind', 'period'] as const)
+  test(`a docket waits for the matter that it came from, even on an approved list: ${why}`, async (t) => {
+    const office = await docketOffice(t)
+    const {parts, head, colleague} = office
+    const {write, closed, listed, offered, hold} = within(t, office)
+    const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])
+    const dpo = await colleague('ส่วน บุคคล', ['privacy-officer'])
+    const {send, take, rowOf} = await petitionsIn(t, {...office, officer: clerk})
+    const matter = await send(byName)
+    await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
+    // a name that only the centre's rows have
+    await parts.db.updateTable('matter').set({spot: 'บ้านนายเห็น กับตา'}).execute()
+    const {id} = await parts.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()
+    const first = await closed()
+    await write(id, {kind: 'joined', details: {docketId: first.id}})
+    await closed()
+    onDay(parts, runOut)
+    const list = await listed(head, 'docket')
+    await list.approve()
+    const held = why !== 'period' && (await hold(dpo, why, {person: 'เห็น กับตา', kind: 'matter'}))
+    if (!held) await dpo.postJson(`${at}/retention/matter`, {years: 11, reason: 'ตามตารางของกระทรวง', version: 0})
+    t.deepEqual(await list.destroy(), [held ? 'held' : 'changed', 'destroyed'])
+    t.deepEqual([await offered(), (await rowOf(matter.id)).destroyedOn], [[], null])
+    if (held) await held.release()
+    else onDay(parts, '2038-01-16')
+    t.deepEqual(await offered(), [first.id])
+  })
 
 test('what is left of the example’s dockets gives the same figures and none of their words', async (t) => {
   t.timeout(240_000)

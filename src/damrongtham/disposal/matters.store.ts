@@ -4,7 +4,6 @@ import {randomBytes} from 'node:crypto'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Disposable} from '../../platform/disposal/disposable.ts'
-import {holdsOn} from '../../platform/disposal/held.store.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
 import type {Work} from '../../platform/work.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
@@ -103,12 +102,10 @@ async function destroy(work: Work, id: string): Promise<void> {
   for (const matter of rows.matters) await matters.update(work, matter, emptied)
 }
 
-/** What the centre has left of a matter that it handed over goes with the docket, unless it is held as a matter. */
+/** What the centre has left of a matter that it handed over goes with the docket, which has waited for it (`takes`). */
 export async function destroyHandedOver(work: Work, docketIds: string[]): Promise<void> {
-  const holds = await holdsOn(work.db, 'matter')
   const ties = work.db.selectFrom('handover').select('matterId').where('docketId', 'in', docketIds)
-  for (const {matterId} of await ties.where('cameOn', 'is', null).execute())
-    if (!holds.some(({scope, recordId}) => scope === 'kind' || recordId === matterId)) await destroy(work, matterId)
+  for (const {matterId} of await ties.where('cameOn', 'is', null).execute()) await destroy(work, matterId)
   await work.flush()
 }
 

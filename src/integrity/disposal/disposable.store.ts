@@ -3,6 +3,7 @@ import type {Ability} from '../../platform/access/ability.ts'
 import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {type Disposable, type Ended, wordsIn} from '../../platform/disposal/disposable.ts'
+import type {Day} from '../../platform/thai/day.ts'
 import {identityOf} from '../complainant/complainant.ts'
 import {docketsFor} from '../docket/access.store.ts'
 import {dockets, dossiersOf} from '../docket/docket.store.ts'
@@ -12,16 +13,22 @@ import {suspensionOf} from '../penalty/course.ts'
 import {destroyDockets, rowsOf} from './destroy.store.ts'
 
 /**
- * Those on his desk that are closed to nobody who sees lists, holds or the public figures. Nobody is to approve the end
- * of a docket that concerns him, or to find it as a difference in the figures.
+ * Those on his desk that are closed to nobody who sees lists, holds or the public figures, or will. Nobody is to approve
+ * the end of a docket that concerns him, or to find it as a difference in the figures.
  */
-function listable(db: Reader, ability: Ability) {
+function listable(db: Reader, ability: Ability, today: Day) {
   const granted = db
     .selectFrom('roleGrant')
     .select('accountId')
     .where('role', 'in', [...desks, 'privacy-officer', 'chief-auditor', 'auditor'])
     .where('revokedAt', 'is', null)
-  const mandated = db.selectFrom('mandate').select('accountId').where('office', '<>', 'unit-head')
+    .where((where) => where('toDay', 'is', null).or('toDay', '>=', today))
+  const mandated = db
+    .selectFrom('mandate')
+    .select('accountId')
+    .where('office', '<>', 'unit-head')
+    .where((where) => where('toDay', 'is', null).or('toDay', '>=', today))
+    .where((where) => where('endedOn', 'is', null).or('endedOn', '>', today))
   const seeing = db
     .selectFrom('account')
     .where('closedAt', 'is', null)
@@ -48,9 +55,9 @@ const isAtRest = (dossier: Dossier): boolean =>
 
 export const disposableDockets: Disposable = {
   subject: docketSubject,
-  async ended(db, ability, until, id) {
+  async ended(db, ability, until, id, today) {
     const groupOf = await groups(db)
-    const rows = await listable(db, ability)
+    const rows = await listable(db, ability, today)
       .selectAll()
       .where('closedOn', '<=', until)
       .$if(id !== undefined, (query) => query.where('id', 'in', groupOf(id ?? '')))
@@ -70,8 +77,8 @@ export const disposableDockets: Disposable = {
       })
       .sort((one, other) => one.endedOn.localeCompare(other.endedOn))
   },
-  async numbered(db, ability, reference) {
-    const among = listable(db, ability).select('id')
+  async numbered(db, ability, reference, today) {
+    const among = listable(db, ability, today).select('id')
     const found = among
       .where('reference', '=', reference.toUpperCase())
       .where((where) => where('joinedToId', 'is', null).or('joinedToId', 'in', among))
@@ -86,6 +93,20 @@ export const disposableDockets: Disposable = {
       const ids = groupOf(id)
       return {id, ids, words: ids.flatMap((each) => of.get(each) ?? []).flatMap(wordsIn)}
     })
+  },
+  takes: {
+    kind: 'matter',
+    async of(db, ids) {
+      const groupOf = await groups(db)
+      const ties = await db
+        .selectFrom('handover')
+        .select(['docketId', 'matterId'])
+        .where('cameOn', 'is', null)
+        .execute()
+      const to = Map.groupBy(ties, ({docketId}) => docketId)
+      const mattersOf = (id: string) => (to.get(id) ?? []).map(({matterId}) => matterId)
+      return new Map(ids.map((id) => [id, groupOf(id).flatMap(mattersOf)]))
+    },
   },
   async lock(work, id) {
     // first the one that others can still join

@@ -35,19 +35,39 @@ export const listInput = z.object({records: ticked(), note: optionalText(2000)})
 export const destroyInput = z.object({archives: requiredText(1000), version})
 export const givingUpInput = z.object({reason: requiredText(1000), version})
 
-/** Those of the records that a hold keeps now. */
-export async function heldAmong(parts: Parts, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
+async function heldAsKind(parts: Parts, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
   const holds = ids.length > 0 ? await holdsOn(db, kind) : []
   if (holds.length === 0) return new Set()
   const contents = await (await disposableOf(parts, kind)).contents({db, keys: parts.keys}, ids)
   return new Set(contents.filter((content) => isHeld(content, holds)).map(({id}) => id))
 }
 
+/** Those of the records that a hold keeps now, or one on what would go with them. */
+export async function heldAmong(parts: Parts, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
+  const [held, {takes}] = [await heldAsKind(parts, db, kind, ids), await disposableOf(parts, kind)]
+  if (!takes) return held
+  const taken = await takes.of(db, ids)
+  const others = await heldAsKind(parts, db, takes.kind, [...taken.values()].flat())
+  return new Set(ids.filter((id) => held.has(id) || taken.get(id)?.some((other) => others.has(other))))
+}
+
+type Asking = {db: Reader; ability: Ability; today: Day}
+
+/** Those whose period has run out, and that of what would go with them, counted from the same day; or only one. */
+async function pastPeriod({db, ability, today}: Asking, kind: string, disposable: Disposable, id?: string) {
+  const ended = await disposable.ended(db, ability, runOutBy(today, await yearsOf(db, kind)), id, today)
+  if (!disposable.takes) return ended
+  const until = runOutBy(today, await yearsOf(db, disposable.takes.kind))
+  const later = ended.filter(({endedOn}) => endedOn > until).map((each) => each.id)
+  const taken = await disposable.takes.of(db, later)
+  return ended.filter((each) => !taken.get(each.id)?.length)
+}
+
 /** What has run out, is on no list and is not held: as many as one list takes. */
-export async function runOut(parts: Parts, at: {db: Reader; ability: Ability; today: Day}, kind: string) {
+export async function runOut(parts: Parts, at: Asking, kind: string) {
   const [disposable, years] = [await disposableOf(parts, kind), await yearsOf(at.db, kind)]
   const listed = await listedIds(at.db)
-  const all = (await disposable.ended(at.db, at.ability, runOutBy(at.today, years))).filter(({id}) => !listed.has(id))
+  const all = (await pastPeriod(at, kind, disposable)).filter(({id}) => !listed.has(id))
   const free: Ended[] = []
   for (let from = 0; from < all.length && free.length < mostLines; from += mostLines) {
     const some = all.slice(from, from + mostLines)
@@ -106,8 +126,7 @@ export async function orderDestruction(work: Work, id: string, {archives, versio
 }
 
 async function fateOf(work: Work, parts: Parts, {kind}: DisposalTable, disposable: Disposable, line: LineTable) {
-  const until = runOutBy(work.today, await yearsOf(work.db, kind))
-  const [now] = await disposable.ended(work.db, work.ability, until, line.recordId)
+  const [now] = await pastPeriod(work, kind, disposable, line.recordId)
   if (now?.endedOn !== line.endedOn || now.reference !== line.reference) return 'changed'
   return (await heldAmong(parts, work.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
 }
