@@ -13,10 +13,12 @@ import {addDays, addYears, bangkokDay} from '../../src/platform/thai/day.ts'
 import {type Client, testParts} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {destroying} from '../support/destroying.ts'
+import {at} from '../support/disposals.ts'
 import {docketOffice} from '../support/dockets.ts'
 import {samples} from '../support/files.ts'
 import {htmlProblems} from '../support/html.ts'
 import {lineOf, orderHead} from '../support/orders.ts'
+import {person} from '../support/people.ts'
 import {pointingTo, rowsWith, tablesWith} from '../support/remains.ts'
 
 const [word, other] = ['ควายเผือก', 'ช้างเผือก']
@@ -184,6 +186,20 @@ test('an answered question goes with its advice; the report of its year still co
   await offers('advice', [id])
   await goes('advice')
   t.is(await live('ethics-report'), report)
+})
+
+test('a head of HR over one agency has no part in the lists and holds of what she reads only there', async (t) => {
+  const {parts, who, head, nobody, treasury, send, on, listed, hold} = await office(t)
+  const narrow = nobody.as((await person(parts, {roles: ['hr-head'], unitId: treasury})).cookie)
+  await send(who, '/duties/development/plans')
+  on('2037-10-01')
+  const list = await listed('development-plan')
+  await list.approve()
+  const held = await hold(head, 'kind', {kind: 'appraisal'})
+  const forms = ['appraisal', 'development-plan'].map((kind) => `${at}/retention/${kind}/list`)
+  for (const page of [list.address, `${list.address}/destroy`, held.address, ...forms])
+    t.is((await narrow.get(page)).status, 404, page)
+  t.is((await narrow.get(`${at}/retention/gift/list`)).status, 200)
 })
 
 test('a plan goes ten years after its year, and the figures say that they lack it', async (t) => {

@@ -19,11 +19,14 @@ import {
 
 const approvers = ['governor', 'deputy-governor', 'head-of-office'] as const
 
+/** A role over one agency reads only that agency's, while lists and holds are of the whole province. */
+const readByUnit = ['appraisal', 'development-plan']
+
 /**
  * The privacy officer sets periods and holds. He sees the lists of his own kinds alone, and nobody else sees his holds on
  * people: together they would tell whose a matter is.
  */
-function abilities({allow, provinces, actor}: Abilities): void {
+function abilities({allow, provinces, units, actor}: Abilities): void {
   const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
   allow('read', periodSubject, of(...approvers, ...kinds.flatMap(({lister}) => lister ?? [])))
   allow('keep', periodSubject, of('privacy-officer'))
@@ -35,9 +38,10 @@ function abilities({allow, provinces, actor}: Abilities): void {
   allow(['read', 'place', 'release'], holdSubject, of('privacy-officer'))
   for (const {kind, lister} of kinds) {
     if (!lister || provinces(lister).length === 0) continue
-    allow(['read', 'keep'], disposalSubject, {kind, ...of(lister)})
-    allow(['read', 'place'], holdSubject, {kind, ...of(lister)})
-    allow('release', holdSubject, {kind, placedBy: actor.accountId, ...of(lister)})
+    const his = {kind, unitId: {$in: (readByUnit.includes(kind) ? units : provinces)(lister)}}
+    allow(['read', 'keep'], disposalSubject, his)
+    allow(['read', 'place'], holdSubject, his)
+    allow('release', holdSubject, {...his, placedBy: actor.accountId})
   }
 }
 
