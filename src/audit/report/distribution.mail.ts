@@ -48,6 +48,8 @@ export const auditMail: Dispatching = {
     return (await Promise.all(papers)).filter(({edition}) => edition > 0)
   },
 
+  lock: (work, id) => engagements.locked(work, id, null),
+
   async taken(work, {id, paper, recipients, on: sentOn}) {
     const engagement = await engagements.locked(work, id, null)
     const letter = (await distributionsOf(work.db, id)).find((row) => row.paper === paper)?.letter ?? '-'

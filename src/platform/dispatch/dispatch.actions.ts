@@ -14,7 +14,7 @@ import type {Parts} from '../slice.ts'
 import type {Caller, Work} from '../work.ts'
 import {insertDispatch, type Way, waysOf} from './dispatch.store.ts'
 import {type Content, followJob, type Of, type Outgoing} from './dispatch.ts'
-import {outgoingOf} from './outgoing.ts'
+import {dispatchingOf, outgoingOf} from './outgoing.ts'
 
 const thai = translator('th')
 const mostTyped = 30
@@ -39,6 +39,7 @@ type Addressee = {name: string; address: string; accountId: string | null; conte
 /** @throws Refusal as `paperToSend`; conflict: changed or sent meanwhile; invalid */
 export async function sendByMail(work: Work, all: Parts, of: Of, name: string, given: Given): Promise<Outgoing> {
   const parts = {...all, db: work.db}
+  await (await dispatchingOf(parts, of.subject))?.lock?.(work, of.id)
   const paper = await paperToSend(parts, work.caller, of, name)
   const stand = standOf(paper, await waysOf(work.db, of))
   const addressees = await addresseesOf(parts, paper, given)

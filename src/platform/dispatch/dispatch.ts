@@ -74,6 +74,8 @@ export type Taken = {id: string; paper: string; recipients: string[]; on: Day}
 export type Dispatching = {
   /** Those that have gone out; none unless this caller sends them. */
   papers(parts: Parts, caller: Caller, id: string): Promise<Outgoing[]>
+  /** Locks a record that could be destroyed while its paper is being sent. */
+  lock?(work: Work, id: string): Promise<unknown>
   /** Enters it in the record's own list of who got what. */
   taken?(work: Work, taken: Taken): Promise<void>
 }

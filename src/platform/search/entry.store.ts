@@ -181,6 +181,9 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, shelves: ReturnType<
     },
     async forget(db) {
       if (!about.erasable) return
+      // whoever read a record while it was being destroyed has entered it again
+      const there = rows(db).clearSelect().select(id)
+      await db.deleteFrom('searchEntry').where('part', '=', part).where('id', 'not in', there).execute()
       await db.updateTable('searchEntry').set({shelf: loose}).where('part', '=', part).execute()
       await shelves.clear(db)
     },
