@@ -3,14 +3,14 @@ import type {Reader} from '../../platform/db/database.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Day} from '../../platform/thai/day.ts'
 
-type Since = {unitId: string; from: Day}
+type Since = {unitId: string; from?: Day}
 
 export const hasGap = async (db: Reader, {unitId, from}: Since): Promise<boolean> =>
   (await db
     .selectFrom('engagement')
     .select('id')
     .where('unitId', '=', unitId)
-    .where('endedOn', '>=', from)
+    .where((where) => (from ? where('endedOn', '>=', from) : where('endedOn', 'is not', null)))
     .limit(1)
     .executeTakeFirst()) !== undefined
 

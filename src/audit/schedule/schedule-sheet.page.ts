@@ -13,7 +13,7 @@ const daysOf = ({fromDay, toDay}: Span): string => {
   return from === to ? String(from) : `${from}–${to}`
 }
 
-export function scheduleSheet(read: ScheduleRead & {unitName: string}) {
+export function scheduleSheet(read: ScheduleRead & {unitName: string}, hasGap: boolean) {
   const {year, calendar, unitName} = read
   const months = monthsOfYear(year)
   return {
@@ -21,6 +21,7 @@ export function scheduleSheet(read: ScheduleRead & {unitName: string}) {
     crumbs: [],
     back: scheduleOf(year),
     unit: unitName,
+    gap: hasGap ? words('engagement.gap') : null,
     months: months.map((month) => ({
       label: words(`audit.month.${month.month}`),
       working: workingDaysIn(month, calendar),

@@ -8,7 +8,7 @@ import {holidayCalendar} from '../../platform/settings/index.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
-import {sayingGap} from '../disposal/gap.store.ts'
+import {hasGap, sayingGap} from '../disposal/gap.store.ts'
 import {engagementYears, unopenedItems} from '../engagement/engagement-list.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {readerOf} from '../reader.ts'
@@ -34,7 +34,8 @@ export function scheduleRoutes(router: Routes, parts: Parts): void {
     const ctx = anyCtx as Ctx
     const read = await readSchedule(ctx, parts)
     const signer = postOf('unit-head', await officeNames(parts, parts.db, read.unitId))
-    await showDocument(ctx, parts, 'audit/schedule/print', {...scheduleSheet(read), signer})
+    const gap = await hasGap(parts.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
+    await showDocument(ctx, parts, 'audit/schedule/print', {...scheduleSheet(read, gap), signer})
   })
   router.get(`${scheduleAddress}/comparison`, (ctx) => showComparison(ctx as Ctx, parts))
   slotRoutes(router, parts)

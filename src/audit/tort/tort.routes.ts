@@ -12,8 +12,10 @@ import {fullName} from '../../platform/thai/person-name.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {agenciesById} from '../agencies.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
+import {sayingGap} from '../disposal/gap.store.ts'
 import {barsOf} from '../finding/bars.ts'
 import {findingOf} from '../finding/finding.routes.ts'
+import {ownAuditUnits} from '../own-unit.ts'
 import {readerOf} from '../reader.ts'
 import type {StepKind} from './tables.ts'
 import {correctStep, handOver, recordStep, withdrawStep} from './tort.actions.ts'
@@ -103,7 +105,9 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
   if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
   const closed = queryOf(ctx).state === 'closed'
   const torts = await tortsOf(parts.db, ability, closed ? 'closed' : 'open', today)
-  show(ctx, parts, 'list', tortsPage({torts, closed, agencies: await agenciesById(parts.db, ability)}, reader))
+  const page = tortsPage({torts, closed, agencies: await agenciesById(parts.db, ability)}, reader)
+  const [unit] = closed ? await ownAuditUnits(parts.db, ability, 'read', 'TortCase') : []
+  show(ctx, parts, 'list', unit ? await sayingGap(page, parts.db, {unitId: unit.id}, reader.t) : page)
 }
 
 /** The trail knows a case by its own id. */

@@ -48,6 +48,9 @@ export const planPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on
   ]
   return [
     {heading: t('development.field.aims'), text: plan.aims},
+    ...(needs.gone
+      ? [{heading: t('development.needs.title'), text: t('development.needs.gone', {year: needs.from})}]
+      : []),
     ...(gaps.length > 0 && needs.appraised >= smallest ? [needed] : []),
     ...(rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : []),
     {heading: t('development.field.budget'), text: budget.filter(Boolean).join(' ')},

@@ -34,10 +34,11 @@ type Years = {year: number; years: number[]; deleted: number}
 
 export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Years, reader: PageReader) {
   const {lang, t} = reader
+  const lacking = deleted > 0 && rows.length > 0 ? [t('gift.deleted', {count: deleted})] : []
   const place = {
     title: t('gift.many'),
     crumbs: [{label: t('gift.many'), href: null}],
-    lead: t('gift.lead', {year}),
+    lead: [t('gift.lead', {year}), ...lacking].join(' '),
     add: `${giftsAddress}/new`,
     addLabel: t('gift.add'),
     ...giftTabs(giftsAddress, reader),

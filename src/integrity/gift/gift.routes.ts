@@ -2,7 +2,7 @@ import {provinceUnit} from '../../compliance/index.ts'
 import {can, canSome} from '../../platform/access/ability.ts'
 import {officeNames, postOf} from '../../platform/decision/index.ts'
 import {showDeleted} from '../../platform/disposal/deleted.page.ts'
-import {deletedOfYear} from '../../platform/disposal/deleted.store.ts'
+import {deletedOfYear, firstYearDeleted} from '../../platform/disposal/deleted.store.ts'
 import {showDocument} from '../../platform/documents/index.ts'
 import {filesFor} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -62,7 +62,8 @@ export function giftRoutes(router: Routes, parts: Parts): void {
 async function showGifts(ctx: Ctx, parts: Parts): Promise<void> {
   const [reader, today] = [readerOf(ctx), parts.clock.today()]
   if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
-  const [first, now] = [fiscalYearOf((await firstGiftOn(parts.db, reader.ability)) ?? today), fiscalYearOf(today)]
+  const [kept, now] = [fiscalYearOf((await firstGiftOn(parts.db, reader.ability)) ?? today), fiscalYearOf(today)]
+  const first = Math.min(kept, (await firstYearDeleted(parts.db, giftSubject)) ?? kept)
   const years = Array.from({length: now - first + 1}, (_, back) => now - back)
   const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
   const rows = await giftsListed(parts.db, reader.ability, year)

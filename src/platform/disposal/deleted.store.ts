@@ -74,6 +74,11 @@ const deleted = (db: Reader, subject: string) => db.selectFrom('deletedRecord').
 export const deletedById = (db: Reader, subject: string, id: string) =>
   deleted(db, subject).selectAll().where('id', '=', id).executeTakeFirst()
 
+export async function firstYearDeleted(db: Reader, subject: string): Promise<number | undefined> {
+  const counted = deleted(db, subject).select('fiscalYear').where('fiscalYear', 'is not', null)
+  return (await counted.orderBy('fiscalYear').limit(1).executeTakeFirst())?.fiscalYear ?? undefined
+}
+
 /** How many the figures of a year lack. */
 export async function deletedOfYear(db: Reader, subject: string, unitId: string, fiscalYear: number): Promise<number> {
   const {count} = await deleted(db, subject)
