@@ -21,6 +21,9 @@ import type {Database} from './database.ts'
 type Waiting = {query: CompiledQuery; columns: string[]; told: PromiseWithResolvers<QueryResult<unknown>>}
 
 const kept = new WeakMap<Kysely<Database>, Kysely<Database>>()
+const gathers = new WeakSet<object>()
+
+export const isGathered = (db: object): boolean => gathers.has(db)
 
 /**
  * The same database for a page that reads much. Ask without waiting in between (`Promise.all`): what has been asked when
@@ -33,6 +36,7 @@ export function gathered(db: Kysely<Database>): Kysely<Database> {
   // of these only the executor is used for reading
   const made = new Kysely<Database>({executor, config: {}, dialect: {}, driver: {}} as never)
   kept.set(db, made)
+  gathers.add(made)
   return made
 }
 

@@ -3,6 +3,7 @@ import {type Compilable, CompiledQuery, type Kysely} from 'kysely'
 import {camelCase} from './camel-case.ts'
 import type {Database, Reader} from './database.ts'
 import {isServer, readAtOnce} from './dialect.ts'
+import {isGathered} from './gathered.ts'
 import {keepText} from './kept-texts.ts'
 
 const mark = '\u0000'
@@ -30,6 +31,7 @@ export function keptQuery<V extends Values, R>(
     }
     const parameters = [...found.query.parameters]
     for (const [index, name] of found.at) parameters[index] = values[name]
+    if (isGathered(db)) return (await db.executeQuery<R>({...found.query, parameters})).rows
     const read = readAtOnce(db)
     if (read) return read<R>(found.query.sql, parameters, true)
     const rows = await askPlainly<Row>(db, found.query.sql, parameters)
