@@ -17,6 +17,7 @@ export const unreached = (db: Reader, most: number) =>
     .groupBy(['mail.accountId', 'account.name', 'mail.address', 'mail.state', 'mail.why', 'mail.answer'])
     .orderBy('mail.state')
     .orderBy('since')
+    .orderBy(({fn}) => fn.min('mail.id'))
     .limit(most)
     .execute()
 
