@@ -34,6 +34,14 @@ const shelved = {kind: 'screened', details: {end: 'closed', proposedOn: '2027-01
 
 type Office = Awaited<ReturnType<typeof docketOffice>>
 
+/** What is sent after office hours would be received, and so end, on a later day. */
+async function openAllDay(t: ExecutionContext): Promise<Office> {
+  const office = await docketOffice(t)
+  const late = {value: '24:00', from: null, to: null, reason: 'เปิดทั้งวัน', version: 0}
+  await office.bySystem((work) => changeSetting(work, 'office.closesAt', late))
+  return office
+}
+
 function within(t: ExecutionContext, office: Office) {
   const {parts, bySystem} = office
   const write = (id: string, step: NewStep) =>
@@ -61,7 +69,7 @@ async function night(t: ExecutionContext, parts: Parts): Promise<void> {
 }
 
 test('a docket goes with its complainant, files, papers and those joined to it; its figures stay', async (t) => {
-  const office = await docketOffice(t)
+  const office = await openAllDay(t)
   const {parts, bySystem, head, officer, chief, governor, accused, nobody} = office
   const {closed, destroyAll, offered} = within(t, office)
   const open = {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}
@@ -187,7 +195,7 @@ test('orders, the note in the file and the resolution stay, closed to whom they 
 })
 
 test('a docket is not offered while something in it waits, or in one that was joined to it', async (t) => {
-  const office = await docketOffice(t)
+  const office = await openAllDay(t)
   const {closed, offered, write, listed} = within(t, office)
   const [plain, waiting, suspended, first, reopened] = [
     await closed(),
@@ -213,7 +221,7 @@ test('a docket is not offered while something in it waits, or in one that was jo
 })
 
 test('a docket that concerns somebody who sees lists or holds is on none, until he has left', async (t) => {
-  const office = await docketOffice(t)
+  const office = await openAllDay(t)
   const {parts, head, chief, governor, colleague} = office
   const {closed, offered} = within(t, office)
   const [dpo, deputy] = [
@@ -233,7 +241,7 @@ test('a docket that concerns somebody who sees lists or holds is on none, until 
 })
 
 test('a role or a mandate keeps a docket off the lists until its last day, also before its first', async (t) => {
-  const office = await docketOffice(t)
+  const office = await openAllDay(t)
   const {parts, head, province: unitId, colleague} = office
   const {closed, offered, hold, listed} = within(t, office)
   const [auditor, acting, recalled, coming] = [
@@ -267,7 +275,7 @@ test('a role or a mandate keeps a docket off the lists until its last day, also 
 })
 
 test('a hold keeps a docket by its number, that of a joined one, or a name in it', async (t) => {
-  const office = await docketOffice(t)
+  const office = await openAllDay(t)
   const {parts, head, officer, accused, colleague} = office
   const {closed, offered, hold, write} = within(t, office)
   const dpo = await colleague('ส่วน บุคคล', ['privacy-officer'])
@@ -303,7 +311,7 @@ test('a hold keeps a docket by its number, that of a joined one, or a name in it
 })
 
 test('what the centre has left of a matter goes with the docket, unless it came back; a hold on it keeps both', async (t) => {
-  const office = await docketOffice(t)
+  const office = await openAllDay(t)
   const {parts, colleague} = office
   const {write, destroyAll, hold} = within(t, office)
   const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])
@@ -332,7 +340,7 @@ test('what the centre has left of a matter goes with the docket, unless it came 
 
 for (const why of ['person', 'kind', 'period'] as const)
   test(`a docket waits for the matter that it came from, even on an approved list: ${why}`, async (t) => {
-    const office = await docketOffice(t)
+    const office = await openAllDay(t)
     const {parts, head, colleague} = office
     const {write, closed, listed, offered, hold} = within(t, office)
     const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])

@@ -41,6 +41,11 @@ async function toldRound(t: ExecutionContext) {
   await send(t, official.client, `${address}/development`, {need: 'การเขียนหนังสือ', way: 'อบรม', period: 'ต้นปี'})
   await sendNow(t, head.client, `${share()}/scores`, {...levels('5'), comment: word, result1Note: word})
   await sendNow(t, governor, `${address}/review`, {agrees: 'no', reason: word})
+  await parts.db
+    .updateTable('appraisal')
+    .set({scoredAt: '2027-04-01T03:00:00.000Z'})
+    .where('scoredAt', 'is not', null)
+    .execute()
   const {committeeId, meetingId, secretary} = await screeningCommittee(t, office)
   await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
   await send(t, secretary, `${round}/opinions`, {meetingId, form: idOf(address), agrees: 'yes', opinion: word})

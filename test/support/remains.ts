@@ -6,7 +6,7 @@ import type {Parts} from '../../src/platform/slice.ts'
 /** Every row of every table, as JSON. */
 export async function everyRow({db}: Parts): Promise<Map<string, string[]>> {
   const all = new Map<string, string[]>()
-  for (const {name} of await db.introspection.getTables()) {
+  for (const [name = ''] of (await tablesOf(db)).map((line) => line.split(' '))) {
     const {rows} = await sql`select * from ${sql.table(name)}`.execute(db)
     all.set(name, rows.map((row) => JSON.stringify(row)).sort())
   }
