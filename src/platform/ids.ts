@@ -23,3 +23,5 @@ export const idPattern = /^[0-9A-HJKMNP-TV-Z]{26}$/
 
 /** Stands for the number of a record that has none: short enough to be typed, and it names nobody. */
 export const codeOf = (id: string): string => id.slice(-8)
+
+export const idsOf = (rows: readonly {id: string}[]): string[] => rows.map(({id}) => id)

@@ -1,10 +1,12 @@
 // A closed matter is destroyed with those joined to it. Number, days, topic, subdistrict and outcome stay, so that the
 // figures of its year do.
+
 import {randomBytes} from 'node:crypto'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Disposable} from '../../platform/disposal/disposable.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
+import {idsOf} from '../../platform/ids.ts'
 import type {Work} from '../../platform/work.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {visitSubject} from '../field/visit.ts'
@@ -29,8 +31,6 @@ async function groups(db: Reader) {
   const under = (id: string): Numbered[] => (to.get(id) ?? []).flatMap((each) => [each, ...under(each.id)])
   return (id: string) => ({joined: under(id), ids: [id, ...under(id).map((each) => each.id)]})
 }
-
-const idsOf = (rows: readonly {id: string}[]) => rows.map(({id}) => id)
 
 /** All rows that belong to these matters. */
 async function rowsOf(db: Reader, ids: string[]) {

@@ -1,9 +1,11 @@
 // Of a year that is destroyed only its row stays, closed and empty, so that it cannot be opened anew or copied from.
+
 import {forgetResults} from '../../compliance/index.ts'
 import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {type Disposable, wordsIn} from '../../platform/disposal/disposable.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
+import {idsOf} from '../../platform/ids.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {fiscalYearEnd} from '../../platform/thai/fiscal-year.ts'
 import type {Work} from '../../platform/work.ts'
@@ -65,8 +67,6 @@ async function removedCopies(db: Reader, {unitId, kind, fiscalYear}: DutyTable):
     .execute()
   return rows.map(({subjectId}) => subjectId)
 }
-
-const idsOf = (rows: readonly {id: string}[]) => rows.map(({id}) => id)
 
 async function destroy(work: Work, id: string): Promise<void> {
   const [{db}, duty] = [work, await duties.locked(work, id, null)]

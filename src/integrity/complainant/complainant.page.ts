@@ -1,6 +1,8 @@
 // The sealed side as the docket shows it, as its custodian sees it, and the receipt.
+
 import {filesForMany, filesOfRecords} from '../../platform/files/index.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
+import {idsOf} from '../../platform/ids.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {readSettings} from '../../platform/settings/index.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -21,8 +23,6 @@ import {
   sealedAddress,
 } from './complainant.ts'
 import {owedWord} from './told.ts'
-
-const idsOf = (rows: readonly {id: string}[]) => rows.map(({id}) => id)
 
 export const complainantSection: Section = async ({parts: {db}, caller, opened, t}) => {
   const {docket, allowed} = opened

@@ -1,15 +1,15 @@
 // Of a destroyed docket stay its number and what the statistics count, and the orders of the province's register.
+
 import {forgetResults} from '../../compliance/index.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
+import {idsOf} from '../../platform/ids.ts'
 import type {Work} from '../../platform/work.ts'
 import {complainantSubject} from '../complainant/complainant.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketSubject, stepSubject} from '../docket/docket.ts'
 import type {StepTable} from '../docket/tables.ts'
 import {subjects} from '../judged/subjects.ts'
-
-const idsOf = (rows: readonly {id: string}[]) => rows.map(({id}) => id)
 
 /** The rows of these dockets in which a name may stand. */
 export async function rowsOf(db: Reader, ids: string[]) {

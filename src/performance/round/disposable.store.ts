@@ -1,5 +1,6 @@
 // A round is destroyed with all its forms. Its name, unit, days, weights and bands stay, and so does what was written
 // into personnel files, orders and individual plans.
+
 import {forgetResults} from '../../compliance/index.ts'
 import {visible} from '../../platform/access/visible.ts'
 import {inBatches} from '../../platform/db/batches.ts'
@@ -7,6 +8,7 @@ import type {Reader} from '../../platform/db/database.ts'
 import {lockRow} from '../../platform/db/dialect.ts'
 import type {Disposable} from '../../platform/disposal/disposable.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
+import {idsOf} from '../../platform/ids.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import type {Work} from '../../platform/work.ts'
@@ -25,8 +27,6 @@ const grievancesOf = (db: Reader, roundId: string) =>
   formsOf(db, roundId).innerJoin('appraisalGrievance', 'appraisalGrievance.appraisalId', 'appraisal.id')
 
 const opinionsOf = (db: Reader, roundId: string) => db.selectFrom('appraisalOpinion').where('roundId', '=', roundId)
-
-const idsOf = (rows: readonly {id: string}[]) => rows.map(({id}) => id)
 
 const valuesIn = (rows: readonly object[]): string[] => [
   ...new Set(rows.flatMap((row) => Object.values(row)).filter((value) => typeof value === 'string')),

@@ -1,7 +1,9 @@
 // What the platform keeps of a record goes when the record is destroyed.
+
 import {inBatches} from '../db/batches.ts'
 import {forgetDispatches} from '../dispatch/forget.store.ts'
 import {deleteFiles} from '../files/file.store.ts'
+import {idsOf} from '../ids.ts'
 import type {Work} from '../work.ts'
 
 type Records = Readonly<Record<string, readonly string[]>>
@@ -42,7 +44,6 @@ async function wipeSome(work: Work, subject: string, ids: string[], kept: readon
       .selectFrom(table as 'event')
       .where('subject', '=', subject)
       .where('subjectId', 'in', ids)
-  const idsOf = (rows: {id: string}[]) => rows.map(({id}) => id)
   const files = idsOf(await of('file').select('id').execute())
   const issued = await db.selectFrom('issuedPaper').select(['id', 'subjectId']).where('subjectId', 'in', ids).execute()
   const papers = idsOf(issued.filter(({subjectId}) => !kept.includes(subjectId)))

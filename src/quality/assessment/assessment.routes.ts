@@ -5,7 +5,7 @@ import {callerOf, type Done, formRoute, type Given} from '../../platform/http/fo
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
 import {readForm} from '../../platform/http/read-form.ts'
-import {idPattern} from '../../platform/ids.ts'
+import {idPattern, idsOf} from '../../platform/ids.ts'
 import {panelsOf} from '../../platform/panels.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
@@ -58,8 +58,6 @@ export async function assessmentOf(ctx: Ctx, parts: Parts): Promise<QualityAsses
   if (!row) throw notFound()
   return row
 }
-
-const idsOf = (rows: readonly QualityAssessmentTable[]) => rows.map(({id}) => id)
 
 async function showAssessments(ctx: Ctx, parts: Parts): Promise<void> {
   const {ability} = ctx.state.caller
