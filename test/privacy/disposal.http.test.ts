@@ -142,7 +142,17 @@ test('what is held is not listed; a hold or a reopening after the approval keeps
 
 test('a hold finds a person however his title was typed, and a title is no first name', async (t) => {
   const {head, dpo, ids, offered, hold} = await office(t, 2)
-  for (const title of ['นางสาว ', 'น.ส. ', 'นาย ', 'ดร.', 'ผศ.ดร. ', 'ว่าที่ ร.ต.หญิง ', 'พ.ต.อ. ']) {
+  for (const title of [
+    'นางสาว ',
+    'น.ส. ',
+    'นาย ',
+    'ดร.',
+    'ผศ.ดร. ',
+    'ว่าที่ ร.ต.หญิง ',
+    'พ.ต.อ. ',
+    'นายแพทย์',
+    'ศาสตราจารย์ ',
+  ]) {
     const {release} = await hold(dpo, 'person', {person: `${title}บัว ที่ก`})
     t.deepEqual(await offered(head), ids.slice(1), title)
     await release()

@@ -107,8 +107,14 @@ export function runOutBy(today: Day, years: number): Day {
 export const untitled = (person: string): string =>
   bareName(splitTitle(person)?.rest ?? person).replace(/^.*\. ?(หญิง )?(?=\S+ \S)/, '')
 
-/** Whether a person's whole name stands in a text, with whatever title and spaces. */
-export const names = (text: string, person: string): boolean => searchText(text).includes(searchText(untitled(person)))
+/**
+ * Whether a person may be named in a text. Any title can stand before a first name without a space, so only the end of
+ * that name is looked for, with the surname: a hold may keep a namesake's record, but must not miss.
+ */
+export function names(text: string, person: string): boolean {
+  const [first = '', last = ''] = untitled(person).split(' ').slice(-2)
+  return searchText(text).includes(searchText(last ? `${searchText(first).slice(-2)} ${last}` : first))
+}
 
 export const isHeld = ({ids, words}: Content, holds: readonly HoldTable[]): boolean =>
   holds.some(
