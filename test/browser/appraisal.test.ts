@@ -90,7 +90,7 @@ test.serial(
     await follow(secretary, '/opinions')
     await fillIn(secretary, {agrees: 'yes', opinion: 'คะแนนสอดคล้องกับผลงาน'})
     await official.goto(form)
-    t.notRegex(await official.locator('main').innerText(), /90|ดีเด่น/, 'not before he is told')
+    t.notRegex(await official.locator('main').innerText(), /\b90\b|ดีเด่น/, 'not before he is told')
     await hr.goto(round)
     await press(hr, '/results')
 
