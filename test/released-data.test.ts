@@ -1,38 +1,21 @@
-import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
-import {join} from 'node:path'
-import {brotliDecompressSync} from 'node:zlib'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {openDatabase} from '../src/platform/db/dialect.ts'
 import {confirmTables, tablesOf} from '../src/platform/db/dialect-tables.ts'
 import {migrate} from '../src/platform/db/migrator.ts'
-import {runJobs} from '../src/platform/jobs/index.ts'
+import type {Parts} from '../src/platform/slice.ts'
 import {wordsOf} from './support/answers.ts'
 import {partsOn, serve} from './support/app.ts'
 import {ordered, read, send} from './support/audit-plans.ts'
 import {onceOf} from './support/database.ts'
+import {keys} from './support/example.ts'
 import {signedIn} from './support/people.ts'
-
-/** The example province as the first released version wrote it, with these keys. */
-const released = 'test/data/released.db.br'
-const keys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), file: Buffer.alloc(32, 3)}
+import {releasedDatabase, upgraded} from './support/released.ts'
 
 /** Lists of work to do, which get shorter as it is done. */
 const worked = new Set(['job', 'check_pending', 'session'])
 
-function releasedDatabase(t: ExecutionContext) {
-  t.timeout(60_000)
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-released-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
-  writeFileSync(join(folder, 'mukda.db'), brotliDecompressSync(readFileSync(released)))
-  const db = openDatabase(`sqlite:${join(folder, 'mukda.db')}`)
-  t.teardown(() => db.destroy())
-  return db
-}
-
-onceOf(test)('what the first released version stored opens whole', async (t) => {
-  const db = releasedDatabase(t)
+/** Upgrades the database, and fails if a table has lost rows or a page of somebody's first page does not open. */
+async function opensWhole(t: ExecutionContext, db: Parts['db']): Promise<Parts> {
   const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
   const counted = async () => {
     const counts: Record<string, number> = {}
@@ -44,31 +27,16 @@ onceOf(test)('what the first released version stored opens whole', async (t) => 
   }
   const before = await counted()
   t.true((before.official ?? 0) > 300)
-  await migrate(db)
+  const parts = await upgraded(db)
   await confirmTables(db)
-  const parts = partsOn(db, {keys})
-  await runJobs(parts)
-  const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
-  t.deepEqual(
-    renewals.map(({state}) => state),
-    ['done', 'done'],
-  )
   const after = await counted()
   t.deepEqual(
     tables.filter((name) => (after[name] ?? 0) < (before[name] ?? 0)),
     [],
     'nothing is missing',
   )
-  const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
-  t.deepEqual([copies.length, new Set(copies.map(({originId}) => originId)).size], [24, 12], 'two copies of each thing')
+  t.deepEqual(await db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
   const nobody = await serve(t, parts)
-  const chief = await signedIn(parts, nobody, 'chief-auditor')
-  for (const {id, title} of await db.selectFrom('finding').select(['id', 'title']).execute())
-    t.true(
-      (await chief.get(`/search?kind=findings&q=${encodeURIComponent(title.slice(3, 20))}`)).text.includes(id),
-      title,
-    )
-  t.deepEqual(await db.selectFrom('searchEntry').select('id').where('shelf', '=', 0).execute(), [])
   const accounts = await db.selectFrom('account').select('accountName').execute()
   t.true(accounts.length > 15)
   for (const {accountName: account} of accounts) {
@@ -78,10 +46,34 @@ onceOf(test)('what the first released version stored opens whole', async (t) => 
     const links = new Set([...first.text.matchAll(/href="(\/[a-z][^"#?]*)"/g)].map(([, path]) => path ?? ''))
     for (const path of links) t.true((await client.get(path)).status < 400, `${account} ${path}`)
   }
+  return parts
+}
+
+test.serial('what the second released version stored opens whole', async (t) => {
+  await opensWhole(t, await releasedDatabase(t, 2))
+})
+
+onceOf(test)('what the first released version stored opens whole', async (t) => {
+  const db = await releasedDatabase(t, 1)
+  const parts = await opensWhole(t, db)
+  const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
+  t.deepEqual(
+    renewals.map(({state}) => state),
+    ['done', 'done'],
+  )
+  const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
+  t.deepEqual([copies.length, new Set(copies.map(({originId}) => originId)).size], [24, 12], 'two copies of each thing')
+  const chief = await signedIn(parts, await serve(t, parts), 'chief-auditor')
+  for (const {id, title} of await db.selectFrom('finding').select(['id', 'title']).execute())
+    t.true(
+      (await chief.get(`/search?kind=findings&q=${encodeURIComponent(title.slice(3, 20))}`)).text.includes(id),
+      title,
+    )
+  t.deepEqual(await db.selectFrom('searchEntry').select('id').where('shelf', '=', 0).execute(), [])
 })
 
 onceOf(test)('its report on the way is still signed, and its engagement that awaits answers is reported', async (t) => {
-  const db = releasedDatabase(t)
+  const db = await releasedDatabase(t, 1)
   await migrate(db)
   const parts = partsOn(db, {keys})
   const nobody = await serve(t, parts)

@@ -33,7 +33,7 @@ export const exampleProvince: Seed = async (parts) => {
 }
 
 /** Always the same, as what is sealed with them is kept. */
-const keys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), file: Buffer.alloc(32, 3)}
+export const keys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), file: Buffer.alloc(32, 3)}
 
 /**
  * Parts on a database that holds what `seed` writes.
@@ -111,7 +111,7 @@ function stateOfProgram(): string {
 }
 
 /** Fills the empty tables of a server with what stands in a file. */
-async function copyInto(address: string, image: string): Promise<void> {
+export async function copyInto(address: string, image: string): Promise<void> {
   const [from, to] = [openDatabase(`sqlite:${image}`), openDatabase(address)]
   const {rows: tables} = await sql<{name: string}>`select name from sqlite_schema where type = 'table'
     and name not like 'sqlite%' and name not like 'kysely%' and name <> 'migration_lease'`.execute(from)

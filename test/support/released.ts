@@ -1,0 +1,42 @@
+// The example province as released versions stored it, for tests of upgrades.
+import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import {brotliDecompressSync} from 'node:zlib'
+import type {ExecutionContext} from 'ava'
+import {openDatabase} from '../../src/platform/db/dialect.ts'
+import {migrate, seenMigrations} from '../../src/platform/db/migrator.ts'
+import {runJobs} from '../../src/platform/jobs/index.ts'
+import type {Parts} from '../../src/platform/slice.ts'
+import {partsOn} from './app.ts'
+import {emptyAddress} from './database.ts'
+import {copyInto, keys} from './example.ts'
+
+export const formats = [1, 2] as const
+
+/** A database with the tables and rows of that format, not yet upgraded: a test may add rows as that version wrote them. */
+export async function releasedDatabase(t: ExecutionContext, format: (typeof formats)[number]): Promise<Parts['db']> {
+  t.timeout(300_000)
+  const folder = mkdtempSync(join(tmpdir(), 'mukda-released-'))
+  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const file = join(folder, 'mukda.db')
+  writeFileSync(file, brotliDecompressSync(readFileSync(`test/data/format-${format}.db.br`)))
+  const embedded = openDatabase(`sqlite:${file}`)
+  t.teardown(() => embedded.destroy())
+  const address = await emptyAddress()
+  if (address.startsWith('sqlite:')) return embedded
+  const db = openDatabase(address)
+  t.teardown(() => db.destroy())
+  await migrate(db, await seenMigrations(embedded))
+  await copyInto(address, file)
+  return db
+}
+
+/** Does what the first start of this version does: migrations, then the jobs that they and the modules ask for. */
+export async function upgraded(db: Parts['db']): Promise<Parts> {
+  await migrate(db)
+  const parts = partsOn(db, {keys})
+  for (const slice of parts.slices) await slice.start?.(parts)
+  await runJobs(parts)
+  return parts
+}
