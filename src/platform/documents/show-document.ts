@@ -63,7 +63,7 @@ export async function sendPaper(
 
 /** What stands around a sheet, for a sheet that is drawn to be kept. */
 export const noFrame = {
-  layout: {lang: 'th', product: ''},
+  layout: {lang: 'th', product: '', saved: false, formPage: null},
   sheet: {word: '', digits: {label: '', href: ''}, notes: []},
 }
 

@@ -1,6 +1,6 @@
 // Finds the kind of a file from its content, because names can be wrong.
 import {extname} from 'node:path'
-import type {Message} from '../refusal.ts'
+import type {Message, Problem} from '../refusal.ts'
 import {cleanText} from '../thai/clean-text.ts'
 
 type Kind = {mediaType: string; extensions: readonly [string, ...string[]]}
@@ -19,7 +19,7 @@ const kinds = {
   odt: {mediaType: `${open}text`, extensions: ['odt']},
   ods: {mediaType: `${open}spreadsheet`, extensions: ['ods']},
   png: {mediaType: 'image/png', extensions: ['png']},
-  jpg: {mediaType: 'image/jpeg', extensions: ['jpg', 'jpeg']},
+  jpg: {mediaType: 'image/jpeg', extensions: ['jpg', 'jpeg', 'jfif']},
   webp: {mediaType: 'image/webp', extensions: ['webp']},
   txt: {mediaType: 'text/plain', extensions: ['txt']},
   csv: {mediaType: 'text/csv', extensions: ['csv']},
@@ -70,8 +70,26 @@ export async function knowFile(
   const kind = wanted.find((each) => each === found)
   if (!kind) return found ? refuse('otherKind', {found}) : refuse('unknownKind')
   const {mediaType, extensions} = kinds[kind] as Kind
-  if (extension === '') return {ok: true, name: `${name}.${extensions[0]}`, mediaType}
-  return extensions.includes(extension) ? {ok: true, name, mediaType} : refuse('misnamed', {extension, found: kind})
+  if (extensions.includes(extension)) return {ok: true, name, mediaType}
+  // a script is text too, and a text may begin like any other kind: for text the name has to agree
+  if (extension !== '' && (plainText.has(kind) || plainText.has(extension)))
+    return refuse('misnamed', {extension, found: kind})
+  // phones and chat programs give pictures any ending; in 'ภาพ 12.10.69' the last part is none
+  const stem = knownExtensions.has(extension) ? name.slice(0, -extension.length - 1) : name
+  return {ok: true, name: tidyName(`${stem}.${extensions[0]}`), mediaType}
+}
+
+const plainText = new Set(['txt', 'csv'])
+const knownExtensions = new Set(Object.values(kinds).flatMap(({extensions}): readonly string[] => extensions))
+
+/** What is wrong with each of these attachments whose kind is not accepted. */
+export async function wrongKinds(files: readonly {name: string; bytes: Uint8Array}[]): Promise<Problem[]> {
+  const problems: Problem[] = []
+  for (const {name, bytes} of files) {
+    const known = await knowFile(name, bytes)
+    if (!known.ok) problems.push({field: 'files', message: known.problem})
+  }
+  return problems
 }
 
 const namesOf = (some: readonly FileKind[]) => some.map((kind) => kind.toUpperCase()).join(', ')

@@ -49,17 +49,19 @@ function asset(name: string, body: Buffer): Asset {
   return {path, type, hash, body, encodings: alreadyCompressed.has(extension) ? null : encode(body)}
 }
 
+const shared = ['notice.js', 'sought.js']
+
 const standsAlone = (name: string) => name === 'theme.js' || /\.(worker|page)\.js$/.test(name)
 
 /**
  * The scripts of all pages as one module, each in a block of its own so that names cannot clash. `theme.js` alone runs
  * before the first paint, a worker runs apart from the page, a `.page.js` is fetched only by the pages that name it,
- * and `sought.js` is shared.
+ * and the `shared` ones come first, for all.
  */
 function script(names: readonly string[]): string {
-  const scripts = names.filter((name) => name.endsWith('.js') && !standsAlone(name) && name !== 'sought.js')
+  const scripts = names.filter((name) => name.endsWith('.js') && !standsAlone(name) && !shared.includes(name))
   const read = (name: string) => readFileSync(new URL(name, ownDir), 'utf8')
-  return read('sought.js') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
+  return shared.map(read).join('') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
 }
 
 type Collection = {byName: Map<string, Asset>; byPath: Map<string, Asset>}

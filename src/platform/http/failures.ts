@@ -6,6 +6,7 @@ import {translator} from '../messages/index.ts'
 import {Refusal, statusOf} from '../refusal.ts'
 import type {Parts} from '../slice.ts'
 import type {Ctx, State} from './context.ts'
+import {shownUrl} from './layout.ts'
 import {show, wantsJson} from './page.ts'
 import {loggedPath} from './request.ts'
 
@@ -50,6 +51,13 @@ function failureOf(ctx: Ctx, parts: Parts, error: unknown): Failure {
   return {status: 500, kind: 'fault', message: t('refusal.fault', {id: ctx.state.requestId}), fields: {}, problems: []}
 }
 
+/** Signing in leads back to the page asked for, or to the form that was not saved. */
+function signInUrl(ctx: Ctx): string {
+  const back = `/sign-in?to=${encodeURIComponent(shownUrl(ctx))}`
+  if (ctx.method === 'POST') return ctx.get('Referer') ? `${back}&unsaved=yes` : '/sign-in'
+  return ctx.path === '/' ? '/sign-in' : back
+}
+
 function answer(ctx: Ctx, parts: Parts, failure: Failure): void {
   const {status, kind, message, fields, problems} = failure
   if (status === 503) ctx.set('Retry-After', '5')
@@ -59,9 +67,8 @@ function answer(ctx: Ctx, parts: Parts, failure: Failure): void {
     return
   }
   if (kind === 'unauthenticated') {
-    const back = ctx.method === 'GET' && ctx.path !== '/' ? `?to=${encodeURIComponent(ctx.url)}` : ''
     ctx.status = 303
-    ctx.redirect(`/sign-in${back}`)
+    ctx.redirect(signInUrl(ctx))
     return
   }
   const t = translator(ctx.state.lang)

@@ -1,5 +1,5 @@
 // The two routes of a form: GET shows it, POST acts on it. A refused form comes back with everything the person typed.
-import {knowFile} from '../files/file-kind.ts'
+import {wrongKinds} from '../files/file-kind.ts'
 import {idPattern} from '../ids.ts'
 import {type Message, type Problem, Refusal, type RefusalKind, statusOf} from '../refusal.ts'
 import type {Parts, Routes} from '../slice.ts'
@@ -65,7 +65,7 @@ async function sendForm(ctx: Ctx, {show, submit}: Pick<FormRoute, 'submit'> & Pa
     if (!show || !(atFields || shownOverForm.has(error.kind)) || wantsJson(ctx)) throw error
     await show(ctx, {
       values: ctx.state.body,
-      problems: [...error.problems, ...(error.kind === 'invalid' ? await wrongAttachment(ctx, error.problems) : [])],
+      problems: [...error.problems, ...(error.kind === 'invalid' ? await wrongAttachments(ctx, error.problems) : [])],
       refused: atFields ? null : error.told,
       detail: error.detail,
       status: statusOf[error.kind],
@@ -73,14 +73,12 @@ async function sendForm(ctx: Ctx, {show, submit}: Pick<FormRoute, 'submit'> & Pa
   }
 }
 
-/** Attachments are looked at only when they are stored, which a refused form does not come to. */
-async function wrongAttachment({state}: Ctx, told: readonly Problem[]): Promise<Problem[]> {
-  if (!state.account || told.some(({field}) => field === 'files')) return []
-  for (const {field, name, bytes} of state.uploads) {
-    const known = field === 'files' && (await knowFile(name, bytes))
-    if (known && !known.ok) return [{field, message: known.problem}]
-  }
-  return []
+/** Attachments are looked at one by one as they are stored, so a refused form has not come to all of them. */
+async function wrongAttachments({state}: Ctx, found: readonly Problem[]): Promise<Problem[]> {
+  if (!state.account) return []
+  const named = new Set(found.map(({field, message}) => field === 'files' && message.values?.name))
+  const wrong = await wrongKinds(state.uploads.filter(({field}) => field === 'files'))
+  return wrong.filter(({message}) => !named.has(message.values?.name))
 }
 
 /** The caller of this request, with the one-time id of the submitted form. */

@@ -5,7 +5,7 @@ import {langs, translator} from '../messages/index.ts'
 import type {NavEntry, Parts} from '../slice.ts'
 import type {Caller} from '../work.ts'
 import type {Ctx} from './context.ts'
-import {takeSaid} from './said.ts'
+import {followsSaving, takeSaid} from './said.ts'
 
 const mostEntries = 7
 
@@ -22,6 +22,8 @@ export function layoutModel(ctx: Ctx, parts: Parts) {
     nav: account ? navigation(ctx, parts) : [],
     user: account ? {name: account.name, roleNames: roleKeys.map((key) => t(key))} : null,
     path: ctx.path,
+    saved: followsSaving(ctx),
+    formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? shownUrl(ctx) : null,
     flash: takeSaid(ctx),
   }
 }
@@ -30,6 +32,12 @@ export function layoutModel(ctx: Ctx, parts: Parts) {
 function shownAt(ctx: Ctx): {path: string; querystring: string} {
   const from = ctx.method === 'POST' ? URL.parse(ctx.get('Referer')) : null
   return from ? {path: from.pathname, querystring: from.search.slice(1)} : ctx
+}
+
+/** The page on which the request was made: that of its form, or the one asked for. */
+export function shownUrl(ctx: Ctx): string {
+  const {path, querystring} = shownAt(ctx)
+  return querystring === '' ? path : `${path}?${querystring}`
 }
 
 function withLang(ctx: Ctx, lang: string): string {

@@ -48,7 +48,7 @@ export async function done(ctx: Ctx, location: string, message?: Message, create
     if (ctx.status === 200 && created) ctx.status = 201
     return
   }
-  if (message) sayOnce(ctx, message)
+  sayOnce(ctx, message)
   ctx.status = 303
   ctx.redirect(location)
 }

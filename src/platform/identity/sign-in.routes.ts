@@ -61,6 +61,12 @@ export const signInFields: FieldDefinition[] = [
   {name: 'password', kind: 'password', label: 'identity.password.one', autocomplete: 'current-password'},
 ]
 
+/** Somebody who was working is told why he has to sign in again. */
+function whyAsked(ctx: Ctx) {
+  const why = ctx.query.unsaved ? 'unsaved' : browserOf(ctx).sessionToken && 'ended'
+  return why ? refusedNotice({refused: {key: `identity.signIn.${why}`}}, wordsFor(ctx)) : null
+}
+
 async function signInPage(ctx: Ctx, parts: Parts, given: Given) {
   const t = wordsFor(ctx)
   const accountName = given.values?.accountName ?? ''
@@ -79,6 +85,7 @@ async function signInPage(ctx: Ctx, parts: Parts, given: Given) {
     to,
     signOn,
     refused: refusedNotice(given, t),
+    why: given.values ? null : whyAsked(ctx),
     folded: (parts.config.demo || signOn?.only === true) && given.values === null,
     demo: parts.config.demo ? await demoPeople(parts, t) : null,
   }

@@ -55,6 +55,7 @@ export type HolidayChange = z.output<typeof holidayChange>
 
 export const newYear = z.object({year: buddhistYear(), days: requiredText(20_000), reason: requiredText(1000)})
 
+const longestName = 200
 const line = /^(\d{4}-\d\d-\d\d|.*?[\d๐-๙]{4})[\s:–-]+(.+)$/u
 
 /**
@@ -73,7 +74,8 @@ export function readYear(text: string, year: number): {days: {day: Day; name: st
     if (!read?.ok) refuse('unreadable', index + 1)
     else if (yearOf(read.day) + buddhistOffset !== year) refuse('otherYear', index + 1, {year})
     else if (days.some(({day}) => day === read.day)) refuse('twice', index + 1)
-    else days.push({day: read.day, name: name.trim().slice(0, 200).trim()})
+    else if (name.trim().length > longestName) refuse('tooLong', index + 1, {max: longestName})
+    else days.push({day: read.day, name: name.trim()})
   }
   return {days, problems}
 }

@@ -12,8 +12,8 @@ const reason = async (name: string, bytes: Uint8Array) => {
 test('a file is what it holds, not what it is called', async (t) => {
   t.is(await reason('รายงาน.pdf', samples.exe), 'file.otherKind')
   t.is(await reason('รายงาน.txt', samples.exe), 'file.otherKind')
-  t.is(await reason('รายงาน.docx', samples.pdf), 'file.misnamed')
-  t.is(await reason('ภาพ.jpg', samples.png), 'file.misnamed')
+  t.is(await reason('ภาพ.txt', samples.png), 'file.misnamed')
+  t.is(await reason('ภาพ.jpg', Buffer.from('<svg onload="">')), 'file.misnamed')
   t.is(await reason('สคริปต์.bat', Buffer.from('@echo off\r\n')), 'file.misnamed')
   t.is(await reason('หน้า.html', Buffer.from('<p>')), 'file.misnamed')
   t.is(await reason('เก่า.doc', samples.oldOffice), 'file.oldOffice')
@@ -35,6 +35,20 @@ test('the kinds an office works with are kept under the name they came with', as
     mediaType: 'text/csv',
   })
   t.is((await kept('บัญชี.xlsx', samples.xlsx)) && 'kept', 'kept')
+})
+
+test('accepted content under another ending gets its own', async (t) => {
+  const heic = Buffer.concat([Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic', 'latin1'), Buffer.alloc(32)])
+  const names: [string, Uint8Array, string][] = [
+    ['IMG_0001.JPG', heic, 'IMG_0001.heic'],
+    ['ภาพ.jpg', samples.png, 'ภาพ.png'],
+    ['ภาพ.jfif', samples.jpeg, 'ภาพ.jfif'],
+    ['ภาพ 12.10.69', samples.jpeg, 'ภาพ 12.10.69.jpg'],
+    ['รายงาน.docx', samples.pdf, 'รายงาน.pdf'],
+    ['หน้า.html', samples.png, 'หน้า.html.png'],
+    ['ก'.repeat(300), samples.png, `${'ก'.repeat(116)}.png`],
+  ]
+  for (const [name, bytes, stored] of names) t.like(await knowFile(name, bytes), {ok: true, name: stored})
 })
 
 test('where only some kinds fit, another that is kept elsewhere is refused', async (t) => {

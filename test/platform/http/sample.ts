@@ -25,6 +25,8 @@ export const layout = (lang: Lang) => ({
   nav: [{label: 'บุคลากร', href: '/personnel/officials', icon: 'people', current: true}],
   user: {name: 'สมชาย <ใจดี>', roleNames: ['ผู้ตรวจสอบภายใน']},
   path: '/sample',
+  saved: false,
+  formPage: null,
   flash: 'บันทึกแล้ว',
 })
 

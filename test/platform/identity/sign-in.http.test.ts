@@ -229,6 +229,8 @@ test('who is not signed in is led to signing in and back, and who is signed in n
   const {parts, client} = await office(t)
   const {cookie} = await account(parts, 'somchai')
   t.is((await client.get('/account/sessions?lang=en')).location, '/sign-in?to=%2Faccount%2Fsessions%3Flang%3Den')
+  t.notRegex((await client.get('/sign-in')).text, /สิ้นสุดแล้ว/)
+  t.regex((await client.as('mukda_session=old').get('/sign-in')).text, /การเข้าสู่ระบบครั้งก่อนสิ้นสุดแล้ว/)
   t.is((await client.as(cookie).get('/sign-in?to=/account')).location, '/account')
   t.is((await client.as(cookie).get('/sign-in?to=//evil.example')).location, '/')
   t.regex((await client.get('/sign-in?to=/account&lang=en')).text, /name="to" value="\/account"/)

@@ -103,6 +103,11 @@ test('every line of a year that cannot be read is told by its number', (t) => {
   )
 })
 
+test('a name that is too long is refused, not cut', (t) => {
+  const {days, problems} = readYear(`1/1/2571 ${'ก'.repeat(201)}`, 2571)
+  t.deepEqual([days, problems.map(({message}) => message.key)], [[], ['setting.holiday.line.tooLong']])
+})
+
 test('a day that is a holiday already is not added again', async (t) => {
   const parts = await testParts(t, {slices: [settings]})
   const {caller} = await person(parts, {roles: ['administrator']})

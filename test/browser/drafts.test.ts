@@ -1,0 +1,148 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Page} from 'playwright-core'
+import {account, password} from '../platform/identity/office.ts'
+import {samples} from '../support/files.ts'
+import {heldMeeting, send} from '../support/meetings.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: async () => undefined})
+
+/** A secretary who has signed in by password, on a page of a meeting. */
+async function secretaryAt(t: ExecutionContext, path: (urls: {meeting: string; item: string}) => string) {
+  const {parts, unitId, secretary, meeting, items} = await heldMeeting(t)
+  const item = items[0] ?? ''
+  for (const name of ['somsri', 'mana']) await account(parts, name, ['committee-secretary'], unitId)
+  const page = await house().visitor({refusals: 'expected'})
+  const url = secretary.url + path({meeting, item})
+  await page.goto(url)
+  await signIn(page)
+  await page.waitForURL(url)
+  const endSession = () => parts.db.updateTable('session').set({lastSeenAt: '2020-01-01T00:00:00.000Z'}).execute()
+  return {page, url, secretary, meeting, item, endSession}
+}
+
+async function signIn(page: Page, name = 'somsri') {
+  await page.getByLabel('ชื่อผู้ใช้').fill(name)
+  await page.getByLabel('รหัสผ่าน', {exact: true}).fill(password)
+  await page.getByRole('button', {name: 'เข้าสู่ระบบ'}).click()
+}
+
+const title = (page: Page) => page.getByLabel('เรื่อง', {exact: true})
+const proposal = (page: Page) => page.getByLabel('ข้อเสนอให้ที่ประชุมพิจารณา')
+const save = (page: Page) => page.locator('main .form-actions [type=submit]').first().click()
+const restored = (page: Page) => page.getByText('นำข้อมูลที่กรอกค้างไว้กลับมาให้แล้ว')
+const formOf = (page: Page) =>
+  page.evaluate(`[...new FormData(document.querySelector('main form.form'))]
+    .filter(([name, value]) => name !== 'submission' && typeof value === 'string')`)
+
+test.serial(
+  'a form that is saved after the session has ended comes back whole, also one that was refused',
+  async (t) => {
+    const {page, url, endSession} = await secretaryAt(t, ({meeting}) => `${meeting}/items/new`)
+    await proposal(page).fill('ข้อเสนอที่ต้องไม่หาย')
+    await save(page)
+    await page.locator('.form-errors').waitFor()
+    await title(page).fill('เรื่องที่พิมพ์นาน')
+    await page.locator('[name=secrecy]').last().check()
+    await page.locator('[name=part]').last().check()
+    await page.locator('select[name=kind]').selectOption('guideline')
+    const typed = await formOf(page)
+    await endSession()
+    await save(page)
+    await page.getByText('ยังไม่ได้บันทึก เพราะการเข้าสู่ระบบครั้งก่อนสิ้นสุดแล้ว').waitFor()
+    await signIn(page)
+    await restored(page).waitFor()
+    t.deepEqual([page.url(), await formOf(page)], [url, typed])
+    await save(page)
+    await page.getByRole('heading', {name: /เรื่องที่พิมพ์นาน/}).waitFor()
+    t.is(await page.evaluate('sessionStorage.length'), 0)
+  },
+)
+
+test.serial('whoever signs in next finds nothing of it', async (t) => {
+  const {page, url, endSession} = await secretaryAt(t, ({meeting}) => `${meeting}/items/new`)
+  await proposal(page).fill('ข้อเสนอของคนก่อน')
+  await endSession()
+  await save(page)
+  await signIn(page, 'mana')
+  await page.waitForURL(url)
+  t.deepEqual([await proposal(page).inputValue(), await page.evaluate('sessionStorage.length')], ['', 0])
+})
+
+test.serial('the draft of a correction comes back, can be discarded, and overwrites nobody unasked', async (t) => {
+  const {page, url, secretary, item} = await secretaryAt(t, ({item}) => `${item}/edit`)
+  const correct = async () => {
+    await proposal(page).fill('ข้อเสนอที่แก้ค้างไว้')
+    await page.goto(secretary.url + item)
+  }
+  await correct()
+  await page.goto(url)
+  t.is(await proposal(page).inputValue(), 'ข้อเสนอที่แก้ค้างไว้')
+  await page.getByRole('button', {name: 'ไม่ใช้ข้อมูลที่ค้างไว้'}).click()
+  await restored(page).waitFor({state: 'detached'})
+  t.is(await proposal(page).inputValue(), 'เห็นชอบตามที่เสนอ')
+
+  const stored = Object.fromEntries((await formOf(page)) as [string, string][])
+  await correct()
+  await send(t, secretary, `${item}/edit`, {...stored, proposal: 'ข้อเสนอของอีกคน'})
+  await page.goto(url)
+  const [answer] = await Promise.all([page.waitForResponse(url), save(page)])
+  t.is(answer.status(), 409)
+})
+
+test.serial('a pasted text that is too long stays whole, and says so at once', async (t) => {
+  const {page} = await secretaryAt(t, ({meeting}) => `${meeting}/items/new`)
+  await title(page).fill('เรื่องยาว')
+  await proposal(page).focus()
+  await page.keyboard.insertText('ก'.repeat(22_000))
+  t.is((await proposal(page).inputValue()).length, 22_000)
+  t.regex(await page.locator('.field-error').innerText(), /ยาว 22,000 ตัวอักษร กรอกได้ไม่เกิน 20,000/)
+  await proposal(page).fill('ก'.repeat(20_000))
+  t.is(await page.locator('.field-error').count(), 0)
+  await save(page)
+  await page.getByRole('heading', {name: /เรื่องยาว/}).waitFor()
+})
+
+const file = (name: string, bytes: Uint8Array) => ({
+  name,
+  mimeType: 'application/octet-stream',
+  buffer: Buffer.from(bytes),
+})
+
+test.serial('all files that are not accepted are named, and the good ones stay chosen', async (t) => {
+  const {page} = await secretaryAt(t, ({item}) => `${item}/papers`)
+  const files = [file('ก.pdf', samples.exe), file('ภาพ.jpg', samples.png), file('ข.doc', samples.oldOffice)]
+  await page.setInputFiles('[type=file]', files)
+  await save(page)
+  t.regex(await page.locator('.form-errors').innerText(), /ก\.pdf[\s\S]*ข\.doc/)
+  await page.getByText('ไฟล์อื่นที่เลือกไว้ยังอยู่').waitFor()
+  await save(page)
+  await page.getByRole('link', {name: 'ภาพ.png'}).waitFor()
+})
+
+test.serial('files sent after the session has ended are not taken for saved', async (t) => {
+  const {page, url, endSession} = await secretaryAt(t, ({item}) => `${item}/papers`)
+  await page.setInputFiles('[type=file]', file('ภาพ.png', samples.png))
+  await endSession()
+  await save(page)
+  await page.getByText('ยังไม่ได้บันทึก เพราะ').waitFor()
+  await signIn(page)
+  await page.waitForURL(url)
+  await page.getByText('โปรดเลือกไฟล์แนบอีกครั้ง').waitFor()
+  t.is(await page.getByRole('link', {name: 'ภาพ.png'}).count(), 0)
+})
+
+test.serial('the room outlasts a 502 of the proxy, and says meanwhile that it may be out of date', async (t) => {
+  const {page, secretary, meeting} = await secretaryAt(t, ({meeting}) => meeting)
+  await send(t, secretary, `${meeting}/opening`)
+  await page.clock.install()
+  await page.goto(`${secretary.url}${meeting}/room`)
+  await page.route('**/room', (route) => route.fulfill({status: 502, body: '<h1>502 Bad Gateway</h1>'}))
+  await page.clock.runFor(5000)
+  const stale = page.getByText('ข้อมูลในหน้านี้อาจไม่เป็นปัจจุบัน')
+  await stale.waitFor()
+  await page.unroute('**/room')
+  await page.clock.runFor(5000)
+  await stale.waitFor({state: 'detached'})
+  t.true(await page.locator('#room-people').isVisible())
+})

@@ -1,0 +1,59 @@
+// What is over a limit is refused as soon as it is typed or chosen; the browser sends no form with an invalid field.
+const megabyte = 1024 * 1024
+
+const filled = (message, values) => message.replace(/\[(\w+)\]/g, (_, key) => values[key].toLocaleString('en'))
+
+/** What is wrong with the chosen files, or nothing. */
+function overLimit({files, dataset}, field) {
+  const office = Number(field.querySelector('[data-megabytes]')?.textContent) * megabyte
+  const most = office || Number(dataset.mostBytes)
+  const said = [...files]
+    .filter(({size}) => size > most)
+    .map(({name, size}) =>
+      filled(dataset.tooLarge, {name, size: Math.ceil((size * 10) / megabyte) / 10, most: most / megabyte}),
+    )
+  return files.length > Number(dataset.mostFiles) ? dataset.tooMany : said.join(' · ')
+}
+
+/** Many a .xls is a web page, to which the lower limit does not apply. */
+async function isLargeBinary({files: [file], dataset}) {
+  if (!(file?.size > Number(dataset.binaryBytes))) return false
+  const start = new DataView(await file.slice(0, 4).arrayBuffer())
+  return /\.xlsb$/i.test(file.name) || (/\.xls$/i.test(file.name) && start.getUint32(0) === 0xd0cf11e0)
+}
+
+function sayAt(input, problem) {
+  const id = `${input.id}-error`
+  input.setCustomValidity(problem)
+  input.setAttribute('aria-invalid', problem !== '')
+  input.closest('.field')?.classList.toggle('has-error', problem !== '')
+  input.parentElement.querySelector('[data-unchoose]')?.toggleAttribute('hidden', problem === '')
+  document.getElementById(id)?.remove()
+  const error = {id, className: 'field-error', role: 'alert', textContent: problem}
+  if (problem) input.after(Object.assign(document.createElement('p'), error))
+  const describing = [`${input.id}-help`, `${input.id}-limit`, id].filter((each) => document.getElementById(each))
+  input.setAttribute('aria-describedby', describing.join(' '))
+}
+
+document.addEventListener('change', async ({target: input}) => {
+  if (!input.matches('[data-most-bytes]')) return
+  sayAt(input, overLimit(input, input.closest('.field')))
+  if (await isLargeBinary(input)) sayAt(input, input.dataset.binaryTooLarge)
+})
+
+document.addEventListener('click', ({target}) => {
+  const input = target.closest('[data-unchoose]')?.closest('.field').querySelector('input')
+  if (!input) return
+  input.value = ''
+  sayAt(input, '')
+  input.focus()
+})
+
+// `maxlength` would cut a pasted text without a word.
+document.addEventListener('input', ({target: input}) => {
+  if (!input.matches('[data-max]')) return
+  const {length} = input.value.trim()
+  const max = Number(input.dataset.max)
+  if (length > max) sayAt(input, filled(pageData.tooLong, {length, max}))
+  else if (input.validity.customError) sayAt(input, '')
+})
