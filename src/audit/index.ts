@@ -1,6 +1,7 @@
 import {canSome} from '../platform/access/ability.ts'
 import {exportJob} from '../platform/exports/index.ts'
 import {later} from '../platform/later.ts'
+import {counting} from '../platform/live-page.ts'
 import type {Slice} from '../platform/slice.ts'
 import {abilities} from './abilities.ts'
 import {exportHitsJob, testLedgerJob} from './analysis/analysis.ts'
@@ -25,6 +26,7 @@ import {auditDeadline} from './my-work/deadline.ts'
 import {planMatter} from './plan/annual-audit-plan.ts'
 import {judgedPlan} from './plan/plan-judged.ts'
 import {records} from './records.ts'
+import {auditRecords} from './records-begin.store.ts'
 import {reportMatter} from './report/report.ts'
 import {teamAbilities} from './team/team.abilities.ts'
 
@@ -98,7 +100,12 @@ export const audit: Slice = {
   tasks: later(async () => (await import('./tiles.ts')).tasks),
   monday: later(async () => (await import('./monday.store.ts')).mondayNews),
   panels: later(async () => (await import('./panels.ts')).panels),
-  live: {'audit-results': later(async () => (await import('./annual-report/live.ts')).auditResults)},
+  live: {
+    'audit-results': counting(
+      auditRecords,
+      later(async () => (await import('./annual-report/live.ts')).auditResults),
+    ),
+  },
   search: {
     hears: ['Finding', 'Engagement', 'Unit', 'TortCase', 'DocumentRequest'],
     sources: async () => (await import('./search.store.ts')).sources,

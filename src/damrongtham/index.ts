@@ -1,7 +1,9 @@
 // The Damrongtham centre: the public's matters, sent on and answered in time.
+
 import {canSome} from '../platform/access/ability.ts'
 import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
+import {counting} from '../platform/live-page.ts'
 import type {Slice} from '../platform/slice.ts'
 import {counter} from './counter/counter.ts'
 import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
@@ -12,6 +14,7 @@ import {matterRecords} from './matter/matter.store.ts'
 import {deskAddress, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
 import {layouts} from './outside/outside.store.ts'
+import {centreRecords} from './records-begin.store.ts'
 import {tellDoor} from './tell/tell.door.ts'
 import {judgedMatters} from './telling/judged.ts'
 import {resultListener} from './telling/listener.ts'
@@ -59,7 +62,12 @@ export const damrongtham: Slice = {
   judged: [...counter.judged, link.judgedLink, judgedMatters],
   search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
   offers: {[matterSubject]: offeredMatters, ...counter.offers},
-  live: {'complaint-times': later(async () => (await import('./report/live.ts')).complaintTimes)},
+  live: {
+    'complaint-times': counting(
+      centreRecords,
+      later(async () => (await import('./report/live.ts')).complaintTimes),
+    ),
+  },
   ties: handedOverTies,
   abilities: handedOverAbilities,
   calendar: {deadline: plainDeadline},

@@ -1,11 +1,14 @@
 // Personnel development: needs, plans, courses, and the lists for royal decorations.
+
 import {canSome} from '../platform/access/ability.ts'
 import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
+import {counting} from '../platform/live-page.ts'
 import type {Slice} from '../platform/slice.ts'
 import {courses, participants} from './course/course.ts'
 import {decorationsDemo, decorationsNav, proposals} from './decoration/decoration.ts'
 import {followJob, plans} from './plan/plan.ts'
+import {courseRecords} from './records-begin.store.ts'
 import {developmentAddress, yearSubject, years} from './year/year.ts'
 
 const panels = later(async () => (await import('./panels.ts')).panels)
@@ -30,7 +33,10 @@ export const development: Slice = {
     ['Duty', 'AppraisalResult'].includes(of.subject) ? panels(parts, caller, of, lang) : [],
   live: {
     'development-plan': later(async () => (await import('./year/year.live.ts')).planPage),
-    'development-report': later(async () => (await import('./year/year.live.ts')).reportPage),
+    'development-report': counting(
+      courseRecords,
+      later(async () => (await import('./year/year.live.ts')).reportPage),
+    ),
   },
   disposes: {'development-plan': async () => (await import('./plan/disposable.store.ts')).disposablePlans},
   jobs: {[followJob]: later(async () => (await import('./plan/superior.actions.ts')).followSuperiors)},

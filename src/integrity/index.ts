@@ -1,5 +1,7 @@
 // Complaints against officials, discipline, gifts and private interests.
+
 import {later} from '../platform/later.ts'
+import {counting} from '../platform/live-page.ts'
 import type {Slice} from '../platform/slice.ts'
 import {tilesOf} from '../platform/tiles.ts'
 import {abilities} from './abilities.ts'
@@ -18,6 +20,7 @@ import {judgedPostChanges} from './interest/judged.ts'
 import {judgedDockets, judgedRecords} from './judged/judged.ts'
 import {subjects} from './judged/subjects.ts'
 import {ownTiles} from './own/own.tiles.ts'
+import {complaintRecords, giftRecords} from './records-begin.store.ts'
 import {reportDoor} from './report/report.door.ts'
 import {matterListener} from './resolution/listener.ts'
 import {matterTies} from './resolution/withheld.ts'
@@ -96,10 +99,16 @@ export const integrity: Slice = {
   },
   live: {
     'gift-policy': later(async () => (await import('./gift/live.ts')).policyPage),
-    'gift-report': later(async () => (await import('./gift/live.ts')).reportPage),
+    'gift-report': counting(
+      giftRecords,
+      later(async () => (await import('./gift/live.ts')).reportPage),
+    ),
     'complaint-procedure': later(async () => (await import('./statistics/live.ts')).complaintProcedure),
     'complaint-channel': later(async () => (await import('./statistics/live.ts')).complaintChannel),
-    'complaint-statistics': later(async () => (await import('./statistics/live.ts')).complaintStatistics),
+    'complaint-statistics': counting(
+      complaintRecords,
+      later(async () => (await import('./statistics/live.ts')).complaintStatistics),
+    ),
   },
   papers: {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,

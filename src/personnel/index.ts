@@ -3,6 +3,7 @@ import {plainDeadline} from '../platform/calendar/index.ts'
 import {unlessCopiesHeld} from '../platform/disposal/held.store.ts'
 import {exportJob} from '../platform/exports/index.ts'
 import {later} from '../platform/later.ts'
+import {counting} from '../platform/live-page.ts'
 import {registersAddress} from '../platform/register/index.ts'
 import type {Slice} from '../platform/slice.ts'
 import {abilities, exportOfficialsJob} from './abilities.ts'
@@ -30,6 +31,7 @@ import {positionsAddress} from './position/position.ts'
 import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
 import {records} from './records.ts'
+import {personnelRecords} from './records-begin.store.ts'
 import {scopes} from './scopes.ts'
 import {agencyOf} from './unit/own-agency.store.ts'
 import {unitRecord} from './unit/unit.record.ts'
@@ -148,7 +150,10 @@ export const personnel: Slice = {
   live: {
     structure: later(async () => (await import('./live/live.ts')).structure),
     'hr-plan': later(async () => (await import('./live/live.ts')).hrPlan),
-    'hr-report': later(async () => (await import('./live/live.ts')).hrReport),
+    'hr-report': counting(
+      personnelRecords,
+      later(async () => (await import('./live/live.ts')).hrReport),
+    ),
   },
   search: {
     hears: ['Position', 'Order', 'Certificate', 'CommissionLetter'],

@@ -1,13 +1,16 @@
 // Personal data: what is kept and why, for how long, requests of those concerned, and breaches.
+
 import {canSome} from '../platform/access/ability.ts'
 import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
+import {counting} from '../platform/live-page.ts'
 import type {Slice} from '../platform/slice.ts'
 import {activities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
 import {judgedBreach, judgedRequest} from './judged.store.ts'
 import {privacyAddress} from './privacy.ts'
+import {privacyRecords} from './records-begin.store.ts'
 import {requests} from './request/request.store.ts'
 import {ownWays} from './request/request.ts'
 
@@ -36,7 +39,10 @@ export const privacy: Slice = {
   },
   live: {
     'processing-record': later(async () => (await import('./live.store.ts')).processingRecord),
-    'privacy-report': later(async () => (await import('./live.store.ts')).privacyReport),
+    'privacy-report': counting(
+      privacyRecords,
+      later(async () => (await import('./live.store.ts')).privacyReport),
+    ),
   },
   async sends() {
     const {noticePaper, tellingPaper} = await import('./breach/breach.papers.ts')

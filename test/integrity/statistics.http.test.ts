@@ -3,7 +3,7 @@ import type {Entry} from '../../src/integrity/docket/docket.actions.ts'
 import {wordType} from '../../src/platform/documents/index.ts'
 import {type Client, serve} from '../support/app.ts'
 import {docketOffice} from '../support/dockets.ts'
-import {linesOf} from '../support/live.ts'
+import {linesOf, recordsBegin} from '../support/live.ts'
 import {countQueries} from '../support/queries.ts'
 import {parseSheet} from '../support/sheet.ts'
 
@@ -80,7 +80,7 @@ test('the figures of a year agree with a count made apart', async (t) => {
   t.deepEqual(await tablesFor(head, 'year=2569&report=ita'), {
     corruption: ['ตุลาคม 2568 2 2 ไม่มี', 'มีนาคม 2569 1 ไม่มี 1', 'รวม 3 2 1'],
   })
-  t.regex((await head.get(`${at}/print?year=2566&report=ita&edition=public`)).text, /รวม(<\/td><td[^>]*>ไม่มี){3}/)
+  t.regex((await head.get(`${at}/print?year=2566&report=ita&edition=public`)).text, /รวม(<\/td><td[^>]*>ไม่ได้บันทึก){3}/)
   t.regex((await head.get(`${at}/print?year=2569`)).text, /class="secrecy"/)
   t.is((await head.get(`${at}/print?year=2569&as=word`)).headers.get('content-type'), wordType)
   t.regex(JSON.stringify(await sheetFor(head, `${at}/export.xlsx?year=2569&report=ita`)), /"รวม",3,2,1/)
@@ -143,6 +143,7 @@ test('the live page has the figures of the public edition and no others', async 
   await came('2026-03-10', {}, [head])
   t.deepEqual(await linesOf(office, 'complaint-statistics', 2569), live, 'the head of HR would find his own docket')
   t.is(await linesOf(office, 'complaint-statistics', 2570), null, 'a year that has not ended')
+  await recordsBegin(office.parts, 'records.complaints', '2022-10-01')
   t.true((await linesOf(office, 'complaint-statistics', 2566))?.includes('รวม | ไม่มี | ไม่มี | ไม่มี'))
 })
 

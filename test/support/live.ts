@@ -1,6 +1,10 @@
 import {livePagesOf} from '../../src/platform/live-page.ts'
 import {translator} from '../../src/platform/messages/index.ts'
+import type {RecordSource} from '../../src/platform/settings/index.ts'
+import {changeSetting} from '../../src/platform/settings/setting.actions.ts'
 import type {Parts} from '../../src/platform/slice.ts'
+import {inWork} from '../../src/platform/work.ts'
+import {consoleCaller} from './console.ts'
 
 /** A live page as its lines: headings, texts, and each row of a table. Null where it has nothing to tell. */
 export async function linesOf(of: {parts: Parts; province: string}, name: string, fiscalYear: number) {
@@ -13,4 +17,10 @@ export async function linesOf(of: {parts: Parts; province: string}, name: string
       [heading, text, table?.rows.map((row) => row.join(' | ')) ?? []].flat(),
     ) ?? null
   )
+}
+
+/** Sets the day from which the office has all these records. */
+export async function recordsBegin(parts: Parts, setting: RecordSource['setting'], value: string): Promise<void> {
+  const change = {value, from: null, to: null, reason: 'บันทึกย้อนหลังครบแล้ว', version: 0}
+  await inWork(parts, await consoleCaller(parts), (work) => changeSetting(work, setting, change))
 }

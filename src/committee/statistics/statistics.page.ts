@@ -13,6 +13,8 @@ export type StatisticsRead = {
   year: number
   years: readonly number[]
   read: YearRead
+  /** Says so, if the year began before the records of meetings. */
+  unrecorded: string | null
   attendance: readonly (Attended & {name: string})[]
 }
 
@@ -107,12 +109,17 @@ function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<Pag
   ]
 }
 
-const leadOf = ({read, year}: StatisticsRead, t: Translate) =>
-  t('committeeStatistics.lead', {
-    year,
-    held: read.meetings.filter(({state}) => state === 'ended').length,
-    resolutions: read.resolutions.length,
-  })
+const leadOf = ({read, year, unrecorded}: StatisticsRead, t: Translate) =>
+  [
+    t('committeeStatistics.lead', {
+      year,
+      held: read.meetings.filter(({state}) => state === 'ended').length,
+      resolutions: read.resolutions.length,
+    }),
+    unrecorded,
+  ]
+    .filter(Boolean)
+    .join(' ')
 
 /** `/committees/:id/statistics` */
 export function statisticsPage(read: StatisticsRead, reader: PageReader) {

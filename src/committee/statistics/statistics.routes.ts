@@ -2,14 +2,17 @@ import {can} from '../../platform/access/ability.ts'
 import {showDocument} from '../../platform/documents/index.ts'
 import {takeSheet} from '../../platform/exports/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
-import {show} from '../../platform/http/page.ts'
+import {show, wordsFor} from '../../platform/http/page.ts'
 import {sendWorkbook} from '../../platform/http/send-workbook.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {notFound} from '../../platform/refusal.ts'
+import {unrecordedOf} from '../../platform/settings/index.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {buddhistOffset, dayFrom} from '../../platform/thai/day.ts'
 import {committeeOf, readerOf} from '../committee/committee.routes.ts'
 import {seatedOn, seatsOf} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
+import {meetingRecords} from '../records-begin.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type StatisticsRead, statisticsPage, statisticsPaper, statisticsSheet} from './statistics.page.ts'
 import {readYear, yearsOfMeetings} from './statistics.store.ts'
@@ -23,8 +26,8 @@ export function statisticsRoutes(router: Routes, parts: Parts): void {
     show(ctx as Ctx, parts, 'committee/statistics/show', statisticsPage(read, readerOf(ctx as Ctx, parts)))
   })
   router.get(`${base}/print`, async (ctx) => {
-    const read = await readStatistics(ctx as Ctx, parts)
     const reader = {...readerOf(ctx as Ctx, parts), lang: 'th' as const, t: translator('th')}
+    const read = await readStatistics(ctx as Ctx, parts, reader.t)
     await showDocument(ctx as Ctx, parts, 'committee/statistics/print', statisticsPaper(read, reader))
   })
   router.get(`${base}/export.xlsx`, async (ctx) => {
@@ -40,7 +43,7 @@ export const follows = (
   {ability}: Pick<Ctx['state']['caller'], 'ability'>,
 ) => can(ability, 'read', meetingSubject, {committeeId, unitId, state: 'ended'})
 
-async function readStatistics(ctx: Ctx, parts: Parts): Promise<StatisticsRead> {
+async function readStatistics(ctx: Ctx, parts: Parts, t = wordsFor(ctx)): Promise<StatisticsRead> {
   const committee = await committeeOf(ctx, parts)
   const {ability} = ctx.state.caller
   if (!follows(committee, ctx.state.caller)) throw notFound()
@@ -63,5 +66,14 @@ async function readStatistics(ctx: Ctx, parts: Parts): Promise<StatisticsRead> {
     const seat = people.find(({id}) => id === seatId)
     return seat?.name ?? seat?.post ?? ''
   }
-  return {committee, year, years, read, attendance: attendance.map((row) => ({...row, name: nameOf(row.seatId)}))}
+  const period = {from: dayFrom(year - buddhistOffset, 1, 1), until: dayFrom(year - buddhistOffset, 12, 31), today}
+  const unrecorded = (await unrecordedOf(parts.db, meetingRecords, period, t))?.text ?? null
+  return {
+    committee,
+    year,
+    years,
+    read,
+    unrecorded,
+    attendance: attendance.map((row) => ({...row, name: nameOf(row.seatId)})),
+  }
 }

@@ -6,7 +6,7 @@ import type {FieldDefinition} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
-import {blocksModel} from '../../platform/live-page.ts'
+import {blocksModel, counting} from '../../platform/live-page.ts'
 import {type Translate, translator} from '../../platform/messages/index.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
@@ -15,12 +15,13 @@ import {inWork} from '../../platform/work.ts'
 import {periodOf, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
 import {courseAddress, courseBadge} from '../course/course.ts'
 import {mayListPlans} from '../plan/plan.ts'
+import {courseRecords} from '../records-begin.store.ts'
 import {planYear} from './year.actions.ts'
 import {budgetMeasure, planPage, reportPage} from './year.live.ts'
 import {type Figures, figuresOf, needsOf, yearPlanOf} from './year.store.ts'
 import {developmentAddress, yearAddress, yearSubject} from './year.ts'
 
-const papers = {plan: planPage, report: reportPage}
+const papers = {plan: planPage, report: counting(courseRecords, reportPage)}
 /** Needs that people wrote themselves are many, and most stand on one form only. */
 const mostNeeds = 40
 

@@ -1,13 +1,16 @@
-// The office's public page. It reads kept copies only, and draws nothing from the records.
+// The office's public page. It reads kept copies, and of the records only the day on which they begin.
+
 import {provinceUnit} from '../../compliance/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {doorsOf} from '../../platform/http/doors.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
+import {asFarAsRecorded, type Block, livePagesOf} from '../../platform/live-page.ts'
+import {translator} from '../../platform/messages/index.ts'
 import {notFound} from '../../platform/refusal.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import type {DefinePages, Parts} from '../../platform/slice.ts'
 import {editionOf, publicItems, publicYears} from './disclosure.store.ts'
-import {openAddress, openWord} from './disclosure.ts'
+import {openAddress, openWord, type Part} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
 
 export const openRoutes: DefinePages = (router, parts) => {
@@ -46,6 +49,24 @@ async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
+const thai = translator('th')
+const unknownForNone = (cell: string) => (cell === thai('tally.none') ? thai('setting.records.missing') : cell)
+const doubted = ({table, ...block}: Block): Block =>
+  table ? {...block, table: {...table, rows: table.rows.map((row) => row.map(unknownForNone))}} : block
+
+/** An edition may have been published with figures for a time that turns out not to be recorded. */
+async function withinRecords(parts: Parts, content: Part[]): Promise<Part[]> {
+  const today = {db: parts.db, on: parts.clock.today(), t: thai}
+  for (const part of content) {
+    const counts = livePagesOf(parts).get(part.name)?.counts
+    if (!counts) continue
+    const blocks = await asFarAsRecorded({...today, fiscalYear: part.fiscalYear}, counts, part.blocks)
+    const wasWarned = blocks[0]?.text === part.blocks[0]?.text
+    part.blocks = wasWarned ? blocks : blocks.map(doubted)
+  }
+  return content
+}
+
 async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
   const {rows, page} = await yearIn(ctx, parts)
   const item = rows.find(({code}) => code === ctx.params.code)
@@ -58,6 +79,6 @@ async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
     edition: row.edition,
     publishedOn: row.publishedOn,
     url: row.url,
-    parts: partsModel(JSON.parse(row.content)),
+    parts: partsModel(await withinRecords(parts, JSON.parse(row.content))),
   })
 }

@@ -2,7 +2,7 @@
 import type {Block} from '../../platform/live-page.ts'
 import type {Part} from './disclosure.ts'
 
-const figure = /^([\d,.*-]*|ไม่มี)$/
+const figure = /^([\d,.*-]*|ไม่มี|ไม่ได้บันทึก)$/
 
 /** A table of figures stays a table on a phone; in one of words each row becomes a card. */
 function tableOf({head, rows}: NonNullable<Block['table']>, label: string) {

@@ -3,7 +3,7 @@ import type {LivePage} from '../../platform/live-page.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import {lawOf} from '../law.ts'
 import {reportDoor} from '../report/report.door.ts'
-import {notesOf, type Read, tablesOf} from './statistics.page.ts'
+import {notesOf, type Read, tablesOf, unrecordedIn} from './statistics.page.ts'
 import {publicFigures} from './statistics.store.ts'
 
 const steps = ['receive', 'screen', 'find', 'inquire', 'decide'] as const
@@ -57,7 +57,13 @@ export const complaintChannel: LivePage = async ({parts, db, on, t}) => {
 export const complaintStatistics: LivePage = async ({db, provinceId, fiscalYear: year, on, t}) => {
   const figures = await publicFigures(db, {provinceId}, year, on)
   if (!figures.figures) return null
-  const read: Read = {...figures, year, report: 'ita', edition: 'public'}
+  const read: Read = {
+    ...figures,
+    unrecorded: await unrecordedIn(db, year, on, t),
+    year,
+    report: 'ita',
+    edition: 'public',
+  }
   return [
     ...tablesOf(read, 'th', t).map(({title, head, rows}) => ({
       heading: title,

@@ -1,9 +1,13 @@
 // The same tables for the page, the paper and the workbook.
+import type {Reader} from '../../platform/db/database.ts'
 import type {Lang, Translate} from '../../platform/messages/index.ts'
+import {type Unrecorded, unrecordedOf} from '../../platform/settings/index.ts'
 import type {WrittenCell} from '../../platform/sheets/written-cell.ts'
 import type {Figure} from '../../platform/small-numbers.ts'
 import {formatMonth} from '../../platform/thai/buddhist-date.ts'
-import type {Day} from '../../platform/thai/day.ts'
+import {type Day, endOfTime} from '../../platform/thai/day.ts'
+import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
+import {complaintRecords} from '../records-begin.store.ts'
 import {type Figures, type Month, type Shares, statisticsAddress} from './statistics.ts'
 
 export const reports = ['committee', 'ita'] as const
@@ -12,7 +16,10 @@ export const reports = ['committee', 'ita'] as const
 export type Asked = {year: number; report: (typeof reports)[number]; edition: 'own' | 'public'}
 
 /** `figures` is null while the year of a public edition has not ended. */
-export type Read = Asked & {figures: Figures | null; until: Day; least: number}
+export type Read = Asked & {figures: Figures | null; until: Day; least: number; unrecorded: Unrecorded | null}
+
+export const unrecordedIn = (db: Reader, year: number, today: Day, t: Translate) =>
+  unrecordedOf(db, complaintRecords, {from: fiscalYearStart(year), until: fiscalYearEnd(year), today}, t)
 
 export const addressOf = ({year, report, edition}: Asked, end = ''): string =>
   `${statisticsAddress}${end}?year=${year}&report=${report}&edition=${edition}`
@@ -22,9 +29,10 @@ type Table = {name: string; title: string; head: string[]; rows: Cell[][]}
 
 const hiddenSign = '*'
 
-export function tablesOf({figures, report, edition}: Read, lang: Lang, t: Translate): Table[] {
+export function tablesOf({figures, report, edition, unrecorded}: Read, lang: Lang, t: Translate): Table[] {
   if (!figures) return []
-  const count = (figure: Figure): Cell => (figure === 0 ? t('tally.none') : (figure ?? hiddenSign))
+  const count = (figure: Figure, isKnown = !unrecorded?.isWhole): Cell =>
+    figure === 0 ? t(isKnown ? 'tally.none' : 'setting.records.missing') : (figure ?? hiddenSign)
   const table = (name: string, head: string[], rows: Cell[][]) => ({
     name,
     title: t(`tally.table.${name}`),
@@ -32,8 +40,14 @@ export function tablesOf({figures, report, edition}: Read, lang: Lang, t: Transl
     rows,
   })
   if (report === 'ita') {
-    const row = (name: string, {total, finished, pending}: Month) => [name, ...[total, finished, pending].map(count)]
-    const months = figures.corruption.months.map((month) => row(formatMonth(month.from, lang), month))
+    const row = (name: string, {total, finished, pending}: Month, isKnown?: boolean) => [
+      name,
+      ...[total, finished, pending].map((figure) => count(figure, isKnown)),
+    ]
+    const beginsOn = unrecorded ? (unrecorded.beginsOn ?? endOfTime) : ''
+    const months = figures.corruption.months.map((month) =>
+      row(formatMonth(month.from, lang), month, month.from >= beginsOn),
+    )
     return [
       table(
         'corruption',
@@ -74,6 +88,11 @@ export const notesOf = ({edition, report, until: day, least}: Read, t: Translate
   t(`tally.note.${edition}`, {least}),
 ]
 
+export const allNotesOf = (read: Read, t: Translate): string[] => [
+  ...(read.unrecorded ? [read.unrecorded.text] : []),
+  ...notesOf(read, t),
+]
+
 /** For the partial `paper/table`, and for the page. */
 export const shownTables = (tables: readonly Table[]) =>
   tables.map(({name, title, head, rows}) => ({
@@ -89,7 +108,7 @@ export const shownTables = (tables: readonly Table[]) =>
 export function sheetOf(read: Read, lang: Lang, t: Translate): {headings: string[]; rows: WrittenCell[][]} {
   const tables = tablesOf(read, lang, t).flatMap(({title, head, rows}) => [[], [title], head, ...rows])
   const title = read.edition === 'own' ? t('tally.secret', {title: titleOf(read, t)}) : titleOf(read, t)
-  return {headings: [title, '', '', ''], rows: [...tables, [], ...notesOf(read, t).map((note) => [note])]}
+  return {headings: [title, '', '', ''], rows: [...tables, [], ...allNotesOf(read, t).map((note) => [note])]}
 }
 
 type Choices = {years: number[]; editions: Asked['edition'][]}
@@ -123,6 +142,7 @@ export function statisticsPage(read: Read, {years, editions}: Choices, lang: Lan
     figures: read.figures,
     tables: shownTables(tablesOf(read, lang, t)),
     notes: notesOf(read, t),
+    unrecorded: read.unrecorded && {tone: 'attention', title: null, text: read.unrecorded.text, items: []},
     empty: {why: t('tally.notEnded'), todo: null, action: null},
   }
 }

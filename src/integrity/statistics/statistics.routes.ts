@@ -18,7 +18,7 @@ import {ministrySheet} from './ministry.ts'
 import {
   type Asked,
   addressOf,
-  notesOf,
+  allNotesOf,
   type Read,
   reports,
   sheetOf,
@@ -26,6 +26,7 @@ import {
   statisticsPage,
   tablesOf,
   titleOf,
+  unrecordedIn,
 } from './statistics.page.ts'
 import {publicFigures, readYear} from './statistics.store.ts'
 import {countsOwn, figuresOf, mayCount, statisticsAddress} from './statistics.ts'
@@ -53,12 +54,13 @@ function askedIn(ctx: Ctx, {clock}: Parts) {
   return {asked, editions, years: [...years]}
 }
 
-async function readFigures(ctx: Ctx, {db, clock}: Parts, asked: Asked): Promise<Read> {
+async function readFigures(ctx: Ctx, {db, clock}: Parts, asked: Asked, t = wordsFor(ctx)): Promise<Read> {
   const [{ability}, today, {year}] = [ctx.state.caller, clock.today(), asked]
-  if (asked.edition === 'public') return {...asked, ...(await publicFigures(db, {ability}, year, today))}
+  const unrecorded = await unrecordedIn(db, year, today, t)
+  if (asked.edition === 'public') return {...asked, unrecorded, ...(await publicFigures(db, {ability}, year, today))}
   const least = await readSetting(db, 'integrity.smallestShown', today)
   const read = await readYear(db, countedFor(db, ability), year, endOfTime)
-  return {...asked, least, until: today, figures: figuresOf(read, year, today)}
+  return {...asked, unrecorded, least, until: today, figures: figuresOf(read, year, today)}
 }
 
 async function showStatistics(ctx: Ctx, parts: Parts): Promise<void> {
@@ -69,14 +71,14 @@ async function showStatistics(ctx: Ctx, parts: Parts): Promise<void> {
 }
 
 /** @throws Refusal not-found: there are none yet */
-async function endedFigures(ctx: Ctx, parts: Parts): Promise<Read> {
-  const read = await readFigures(ctx, parts, askedIn(ctx, parts).asked)
+async function endedFigures(ctx: Ctx, parts: Parts, t = wordsFor(ctx)): Promise<Read> {
+  const read = await readFigures(ctx, parts, askedIn(ctx, parts).asked, t)
   if (!read.figures) throw notFound()
   return read
 }
 
 async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await endedFigures(ctx, parts)
+  const read = await endedFigures(ctx, parts, thai)
   await showDocument(ctx, parts, 'integrity/statistics/print', {
     title: titleOf(read, thai),
     crumbs: [],
@@ -84,7 +86,7 @@ async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
     secrecy: read.edition === 'own' ? 'ลับ' : null,
     office: await readSetting(parts.db, 'office.name', parts.clock.today()),
     tables: shownTables(tablesOf(read, 'th', thai)),
-    notes: notesOf(read, thai),
+    notes: allNotesOf(read, thai),
   })
 }
 

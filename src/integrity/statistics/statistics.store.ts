@@ -22,7 +22,7 @@ type Counting = {ability: Ability} | {provinceId: string}
  * The dockets behind figures that leave the office. They are the same for every reader: one that is closed to anybody
  * who has figures of his own is left out, or he would find it as the difference.
  */
-async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{dockets: Dockets}> {
+export async function notClosed(db: Reader, today: Day): Promise<{dockets: Dockets}> {
   const watchers = await watchersOn(db, today)
   const counting = db
     .selectFrom('account')
@@ -42,8 +42,12 @@ async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{doc
         where('officialId', 'in', counting.select('officialId')),
       ]),
     )
-  const dockets = db.selectFrom('docket').where('docket.id', 'not in', closed)
   // a query cannot be the value of a promise
+  return {dockets: db.selectFrom('docket').where('docket.id', 'not in', closed)}
+}
+
+async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{dockets: Dockets}> {
+  const {dockets} = await notClosed(db, today)
   if ('provinceId' in of) return {dockets: dockets.where('docket.unitId', '=', of.provinceId)}
   return {dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarred(of.ability))}
 }

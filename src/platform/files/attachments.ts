@@ -27,6 +27,12 @@ export async function attachAll(
 ): Promise<Attached> {
   const known = uploads.length > 0 ? await filesOfRecords(work.db, owner.subject, [owner.subjectId, ...earlier]) : []
   const there = new Set(known.map(({sha256}) => sha256))
+  // the stored hash of an encrypted file is not that of its content
+  for (const {id, sealed, size} of known) {
+    if (!owner.sealWith || !sealed || !uploads.some(({bytes}) => bytes.length === size)) continue
+    const content = await wholeFile({db: work.db, keys: owner.sealWith}, id).catch(() => null)
+    if (content) there.add(createHash('sha256').update(content).digest('hex'))
+  }
   const attached: Attached = {kept: 0, repeated: []}
   for (const {name, bytes} of uploads) {
     const sha256 = createHash('sha256').update(bytes).digest('hex')

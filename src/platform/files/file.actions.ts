@@ -15,6 +15,8 @@ import type {FileTable} from './tables.ts'
 /** Bytes of content per row. */
 export const chunkSize = 256 * 1024
 
+type FileReader = {db: Parts['db']; keys: Pick<Keys, 'file'>}
+
 export type NewFile = {
   /** Where its record has to know it beforehand. */
   id?: string
@@ -118,7 +120,7 @@ function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): 
  * file that was changed or cut short in the database never arrives complete.
  * @throws Refusal not-found; conflict: its key is lost; Error when the content is not what was stored
  */
-export async function* fileContent({db, keys}: Pick<Parts, 'db' | 'keys'>, id: string): AsyncGenerator<Buffer> {
+export async function* fileContent({db, keys}: FileReader, id: string): AsyncGenerator<Buffer> {
   const file = await fileById(db, id)
   if (!file) throw notFound()
   const sha256 = createHash('sha256')
@@ -136,7 +138,7 @@ export async function* fileContent({db, keys}: Pick<Parts, 'db' | 'keys'>, id: s
 }
 
 /** All of it, in memory of its own that can be handed to a thread. */
-export async function wholeFile(parts: Pick<Parts, 'db' | 'keys'>, id: string): Promise<Uint8Array<ArrayBuffer>> {
+export async function wholeFile(parts: FileReader, id: string): Promise<Uint8Array<ArrayBuffer>> {
   const whole = new Uint8Array((await fileById(parts.db, id))?.size ?? 0)
   let at = 0
   for await (const piece of fileContent(parts, id)) {

@@ -49,6 +49,7 @@ function asset(name: string, body: Buffer): Asset {
   return {path, type, hash, body, encodings: alreadyCompressed.has(extension) ? null : encode(body)}
 }
 
+const commentLines = /^ *(\/\/.*|\/\*\*[\s\S]*?\*\/)\n/gm
 const shared = ['notice.js', 'sought.js']
 
 const standsAlone = (name: string) => name === 'theme.js' || /\.(worker|page)\.js$/.test(name)
@@ -60,7 +61,7 @@ const standsAlone = (name: string) => name === 'theme.js' || /\.(worker|page)\.j
  */
 function script(names: readonly string[]): string {
   const scripts = names.filter((name) => name.endsWith('.js') && !standsAlone(name) && !shared.includes(name))
-  const read = (name: string) => readFileSync(new URL(name, ownDir), 'utf8')
+  const read = (name: string) => readFileSync(new URL(name, ownDir), 'utf8').replace(commentLines, '')
   return shared.map(read).join('') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
 }
 

@@ -7,7 +7,9 @@ import {isDay} from '../thai/day.ts'
 import {settingLabel} from './setting.page.ts'
 import {isSettingKey} from './setting.ts'
 
+export {firstDaysIn} from './first-days.store.ts'
 export {holidayCalendar} from './holiday.store.ts'
+export {type RecordSource, type Unrecorded, unrecordedOf} from './records-begin.ts'
 export {isSettingSaid, readSetting, readSettings, saidOf, settingFrom} from './setting.store.ts'
 export type {SettingKey, SettingValue} from './setting.ts'
 

@@ -3,6 +3,7 @@ import {type FormModel, formModel} from '../http/form.ts'
 import type {Given} from '../http/form-route.ts'
 import {newId} from '../ids.ts'
 import type {Translate} from '../messages/index.ts'
+import {formatDay} from '../thai/buddhist-date.ts'
 import type {Day} from '../thai/day.ts'
 import {actorWords} from '../trail/words.ts'
 import {definitionOf, type SettingKey, settingKeys, switched} from './setting.ts'
@@ -16,7 +17,14 @@ export function settingValue(key: SettingKey, value: unknown, t: Translate): str
     return value.map((role) => t(`role.${role}`)).join(' · ') || t('setting.noRole')
   if (Array.isArray(value)) return value.join(' · ')
   if (definitionOf(key).kind === 'switch') return t(`setting.switch.${value}`)
+  if (definitionOf(key).kind === 'day') return t(`setting.records.${value ? 'day' : 'first'}`, {day: String(value)})
   return definitionOf(key).kind === 'number' ? t(words(key, 'unit'), {count: Number(value)}) : String(value)
+}
+
+/** A value as people type it. */
+function typedValue(key: SettingKey, value: string | number | string[]): string {
+  if (Array.isArray(value)) return value.join('\n')
+  return value && definitionOf(key).kind === 'day' ? formatDay(String(value), 'th', 'numeric') : String(value)
 }
 
 export const settingLabel = (key: SettingKey, t: Translate): string => t(words(key, 'label'))
@@ -34,7 +42,7 @@ function standing(key: SettingKey, rows: SettingTable[], today: Day, t: Translat
     help: t(words(key, 'help')),
     href: `/settings/${key}`,
     value: settingValue(key, value, t),
-    plain: Array.isArray(value) ? value.join('\n') : String(value),
+    plain: typedValue(key, value),
     shipped: row === undefined,
     since: row?.fromDay ?? null,
     until: row?.toDay ?? null,
@@ -98,6 +106,7 @@ const fieldKinds = {
   list: 'textarea',
   switch: 'radios',
   time: 'text',
+  day: 'date',
   roles: 'checkboxes',
 } as const
 
@@ -113,6 +122,7 @@ function settingForm(key: SettingKey, value: string, version: number, given: Giv
           kind: fieldKinds[definition.kind],
           label: words(key, 'label'),
           help: words(key, 'help'),
+          optional: definition.kind === 'day',
           ...(definition.kind === 'text' ? {max: definition.max} : {}),
           ...(definition.kind === 'roles' && {options: roles.map((value) => ({value, label: t(`role.${value}`)}))}),
           ...(definition.kind === 'switch' && {

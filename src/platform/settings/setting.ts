@@ -18,8 +18,8 @@ type NumberSetting = {kind: 'number'; default: number; min: number; max: number}
 type TextSetting = {kind: 'text'; default: string; max: number}
 /** Lines of text in order, of at most `max` characters each. */
 type ListSetting = {kind: 'list'; default: string[]; max: number}
-/** `switch`: `on` or `off`. `time`: of the day, `HH:MM`. */
-type WordSetting = {kind: 'switch' | 'time'; default: string}
+/** `switch`: `on` or `off`. `time`: of the day, `HH:MM`. `day`: or empty. */
+type WordSetting = {kind: 'switch' | 'time' | 'day'; default: string}
 type RolesSetting = {kind: 'roles'; default: Role[]}
 export type SettingDefinition = RolesSetting | NumberSetting | TextSetting | ListSetting | WordSetting
 
@@ -35,6 +35,15 @@ export const knownSettings = {
   // no law sets these
   'development.hoursPerDay': {kind: 'number', default: 6, min: 1, max: 12},
   'development.gapBelow': {kind: 'number', default: 3, min: 1, max: 5},
+  // since when these records are complete; empty: since the first of them
+  'records.personnel': {kind: 'day', default: ''},
+  'records.audit': {kind: 'day', default: ''},
+  'records.committee': {kind: 'day', default: ''},
+  'records.complaints': {kind: 'day', default: ''},
+  'records.gifts': {kind: 'day', default: ''},
+  'records.centre': {kind: 'day', default: ''},
+  'records.development': {kind: 'day', default: ''},
+  'records.privacy': {kind: 'day', default: ''},
   'files.megabytes': {kind: 'number', default: 25, min: 1, max: 60},
   'imports.keptDays': {kind: 'number', default: 30, min: 1, max: 365},
   'imports.movedRows': {kind: 'number', default: 50, min: 0, max: 100_000},
@@ -118,6 +127,7 @@ const saidValue = (definition: SettingDefinition) => {
     return choices(roles).transform((ticked) => roles.filter((role) => ticked.includes(role)))
   if (definition.kind === 'text') return requiredText(definition.max)
   if (definition.kind === 'switch') return choice(switched)
+  if (definition.kind === 'day') return optionalThaiDate().transform((day) => day ?? '')
   return requiredText(20).transform(readClockTime).pipe(z.string('setting.problem.time'))
 }
 

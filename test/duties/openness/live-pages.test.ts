@@ -2,7 +2,7 @@ import test from 'ava'
 import {changeSetting} from '../../../src/platform/settings/setting.actions.ts'
 import {centreOffice} from '../../support/centre.ts'
 import {docketOffice} from '../../support/dockets.ts'
-import {linesOf} from '../../support/live.ts'
+import {linesOf, recordsBegin} from '../../support/live.ts'
 
 test('structure, plan and report count the staff of their year, and name nobody', async (t) => {
   const office = await docketOffice(t)
@@ -14,6 +14,8 @@ test('structure, plan and report count the staff of their year, and name nobody'
   const plan = (await linesOf(office, 'hr-plan', 2570)) ?? []
   t.true(plan.includes('พ.ศ. 2570 | 1 | 0 | 0 | 1'))
   t.regex(plan.join(), /6 เดือน และได้รับการประเมิน 2 ครั้ง.*ไม่น้อยกว่าร้อยละ 70/)
+  t.regex(String(await linesOf(office, 'hr-report', 2569)), /^[^|]*ไม่ทราบจำนวน[^|]*$/, 'no order is recorded')
+  await recordsBegin(office.parts, 'records.personnel', '2025-10-01')
   t.true((await linesOf(office, 'hr-report', 2569))?.includes('รวม | 5 | 0 | 0 | 5'))
   t.is(await linesOf(office, 'hr-report', 2571), null)
   for (const name of ['structure', 'hr-plan', 'hr-report'])

@@ -42,7 +42,7 @@ test('all that is ready is published in one step, and anybody reads it', async (
     (await nobody.getJson('/open')).json().items.map(({href}: {href: string}) => href),
     readyAtOnce.map((code) => `/open/2570/${code}`),
   )
-  t.regex((await nobody.get('/open/2570/O18')).text, /ฉบับที่ 1 เผยแพร่เมื่อ 15 ม.ค. 2570.*พ.ศ. 2569.*ไม่มี/s)
+  t.regex((await nobody.get('/open/2570/O18')).text, /ฉบับที่ 1 เผยแพร่เมื่อ 15 ม.ค. 2570.*พ.ศ. 2569.*ไม่ทราบจำนวน/s)
   t.regex((await nobody.get('/sign-in')).text, /href="\/open"/)
   t.like((await hr.getJson((await open.item('O18')).address)).json(), {state: 'done', evidence: [{form: 'page'}]})
   t.like(await facts(), {disclosureItemsUnpublished: 17})
