@@ -1,10 +1,10 @@
 import test from 'ava'
-import {hiderOf} from '../../src/damrongtham/hiding/hiding.ts'
 import {addNote} from '../../src/damrongtham/matter/matter.actions.ts'
 import {matters, petitionerOf} from '../../src/damrongtham/matter/matter.store.ts'
 import {receiptHash} from '../../src/platform/door/receipt-code.ts'
 import {newId} from '../../src/platform/ids.ts'
 import type {Parts} from '../../src/platform/slice.ts'
+import {hiderOf} from '../../src/platform/thai/phrases.ts'
 import {centreOffice, villager} from '../support/centre.ts'
 import {linkOffice} from '../support/links.ts'
 

@@ -5,7 +5,7 @@ import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import type {State} from '../../platform/http/context.ts'
 import {choices, optionalText, requiredText} from '../../platform/http/fields.ts'
 import {readForm} from '../../platform/http/read-form.ts'
-import type {Problem} from '../../platform/refusal.ts'
+import {hiderOf, linesOf, longestPhrases, phraseProblems} from '../../platform/thai/phrases.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {joinedTo} from '../joining/joining.store.ts'
@@ -15,11 +15,6 @@ import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {rewrite, type Written, writtenAbout} from './hiding.store.ts'
-import {fewestSigns, hiderOf, patternOf, signsOf} from './hiding.ts'
-
-export const longestPhrases = 2000
-
-const linesOf = (text: string | null | undefined) => (text ?? '').split('\n').filter(Boolean)
 
 /** The files of a matter and of what was written about it. */
 export async function filesIn(db: Reader, id: string) {
@@ -34,15 +29,6 @@ export async function filesIn(db: Reader, id: string) {
         )),
       )
   return all
-}
-
-function phraseProblems(phrases: readonly string[], texts: readonly string[]): Problem[] {
-  const short = phrases.filter((phrase) => signsOf(phrase).length < fewestSigns)
-  const absent = phrases.filter((phrase) => !texts.some((text) => patternOf(phrase).test(text)))
-  const [key, wrong] = short.length > 0 ? ['tooShort', short] : ['notThere', absent]
-  return wrong.length > 0
-    ? [problemAt('phrases', `desk.problem.${key}`, {words: wrong.join(', '), min: fewestSigns})]
-    : []
 }
 
 /**

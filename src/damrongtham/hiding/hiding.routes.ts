@@ -3,9 +3,10 @@ import type {Ctx} from '../../platform/http/context.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
 import {formRoute, type Given} from '../../platform/http/form-route.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {longestPhrases} from '../../platform/thai/phrases.ts'
 import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
-import {filesIn, hideInMatter, longestPhrases} from './hiding.actions.ts'
+import {filesIn, hideInMatter} from './hiding.actions.ts'
 
 export function hidingRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {

@@ -1,10 +1,15 @@
-// Takes a third person's data out of a text.
-import {arabicDigits, thaiDigits} from '../../platform/thai/digits.ts'
+// Takes chosen phrases out of a text.
+import type {Problem} from '../refusal.ts'
+import {arabicDigits, thaiDigits} from './digits.ts'
 
 export const hiddenMark = '[ปกปิด]'
 
 /** Fewer signs would take parts of other words with them. */
 export const fewestSigns = 3
+
+export const longestPhrases = 2000
+
+export const linesOf = (text: string | null | undefined) => (text ?? '').split('\n').filter(Boolean)
 
 export const signsOf = (phrase: string): string[] => [...arabicDigits(phrase).replace(/[\s-]/g, '')]
 
@@ -23,4 +28,13 @@ export function hiderOf(phrases: readonly string[]): (text: string) => string {
     .map((each) => patternOf(each).source)
   const any = new RegExp(sources.join('|'), 'giu')
   return (text) => (phrases.length === 0 ? text : text.replace(any, hiddenMark))
+}
+
+export function phraseProblems(phrases: readonly string[], texts: readonly string[]): Problem[] {
+  const short = phrases.filter((phrase) => signsOf(phrase).length < fewestSigns)
+  const absent = phrases.filter((phrase) => !texts.some((text) => patternOf(phrase).test(text)))
+  const [key, wrong] = short.length > 0 ? ['tooShort', short] : ['notThere', absent]
+  return wrong.length > 0
+    ? [{field: 'phrases', message: {key: `desk.problem.${key}`, values: {words: wrong.join(', '), min: fewestSigns}}}]
+    : []
 }

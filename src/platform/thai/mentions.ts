@@ -1,0 +1,128 @@
+// Finds where a text tells who somebody is. Thai has no spaces and many names are everyday words, so a first name or a
+// surname counts only where the words around it make it a name.
+import {arabicDigits} from './digits.ts'
+import {dialled} from './phone.ts'
+import {hiddenMark, patternOf, signsOf} from './phrases.ts'
+import {bareName} from './same-name.ts'
+
+export type Person = Record<'name' | 'address' | 'phone' | 'email', string | null> & {nationalId?: string | null}
+
+/** Not `isCertain`: a part of his name, which may also be a namesake's or an everyday word. */
+export type Mention = {start: number; end: number; words: string; isCertain: boolean}
+
+/** The first group of `source` is the mention. `isName`: it must not be a piece of a longer word. */
+type Sign = {source: string; isCertain: boolean; isName?: true}
+
+const title = '(?:นางสาว|นาง|นาย|น\\.ส\\.)'
+const self = '(?:ดิฉัน|ฉัน|ข้าพเจ้า|กระผม|ผม|หนู|ลงชื่อ|ผู้ร้อง)'
+const beforeName = '(?:คุณ|ชื่อ|นามสกุล|สกุล|ตระกูล|ครอบครัว|ของ|ลุง|ป้า|ตา|ยาย|ปู่|ย่า|น้า|อา|พ่อ|แม่|พี่|น้อง|ครู|หมอ|ผู้ใหญ่|กำนัน)'
+const afterName = '(?:แจ้ง|บอก|เล่า|กล่าว|ร้องเรียน|ร้องทุกข์|ขอให้|โทร|อายุ|เป็นผู้|อยู่บ้าน)'
+/** Bounded, so that a stranger's text of blank lines costs no time. */
+const gap = '\\s{0,3}'
+const letter = '[\\p{L}\\p{M}]'
+
+/** Anything shorter could be an ordinary word or number. */
+const shortestWhole = 6
+/** A longer name that follows a title is not the beginning of another word. */
+const longestSyllable = 4
+
+const literal = (text: string) => patternOf(text).source
+const certain = (source: string): Sign => ({source, isCertain: true})
+const whole = (text: string | null | undefined): Sign[] =>
+  signsOf(text ?? '').length >= shortestWhole ? [certain(`(${literal(text ?? '')})`)] : []
+
+function nameSigns(name: string): Sign[] {
+  const words = bareName(name.replace(/^\s*คุณ\s+/, '')).split(' ')
+  const parts = [...new Set(words)].filter((word) => signsOf(word).length > 1).map((word) => `(${literal(word)})`)
+  return [
+    ...(words.length > 1 ? whole(words.join('')) : []),
+    ...parts.flatMap((part): Sign[] => [
+      {source: `${self}${gap}(?:ชื่อ)?${gap}${title}?${gap}${part}`, isCertain: true, isName: true},
+      {source: `(?:${title}|${beforeName})${gap}${part}`, isCertain: false, isName: true},
+      {source: `${part}${gap}${afterName}`, isCertain: false, isName: true},
+      {source: `(?<!${letter})${part}(?!${letter})`, isCertain: false},
+    ]),
+  ]
+}
+
+/** The field may hold several numbers. Each is found with or without its first zero or +66. */
+function phoneSigns(phone: string): Sign[] {
+  const digits = arabicDigits(phone).replace(/[\s().-]/g, '')
+  const numbers = [dialled(phone), ...(digits.match(/[689]\d{8}|(?<=0|\+66)[2-57]\d{7}/g) ?? [])]
+  const between = '[\\s().\\u2013/-]{0,3}'
+  const spaced = (number: string) => [...number].map(literal).join(between)
+  return [...new Set(numbers.map((number) => number.replace(/\D/g, '').replace(/^0/, '')))]
+    .filter((number) => number.length >= shortestWhole)
+    .map((number) => certain(`((?:(?:\\+?${spaced('66')}|${spaced('0')})${between})?${spaced(number)})`))
+}
+
+/** His village alone is where the trouble is, and may be named; not so that he lives there. */
+function houseSigns(typed: string): Sign[] {
+  const address = arabicDigits(typed)
+  const [, house, next] = /(?:^|เลขที่)\s*(\d+(?:\/\d+)?)[\s,]*(\S*)/.exec(address) ?? []
+  const moo = /(?:หมู่(?:ที่)?|ม\.)\s*(\d+)/.exec(address)?.[1]
+  const village = /(?:บ้าน|บ\.)(?!เลขที่)\s*([ก-์]{2,}?)(?=$|[^ก-์]|ตำบล|ต\.|หมู่|ม\.)/.exec(address)?.[1]
+  const number = `(?<![\\d๐-๙/])${literal(house ?? '')}(?![\\d๐-๙/])`
+  const street = moo ? `(?:หมู่(?:ที่)?|ม\\.)${gap}${literal(moo)}(?![\\d๐-๙])` : next && literal(next)
+  const lives = `(?:อยู่|อาศัย|พัก)${gap}(?:ที่|ใน)?${gap}(?:หมู่)?(?:บ้าน|บ\\.)${gap}(${literal(village ?? '')})`
+  return [
+    ...(house ? [...whole(address), certain(`(?:บ้าน|อยู่)${gap}เลขที่${gap}(${number})`)] : []),
+    ...(house && street ? [certain(`(${number}[\\s,]*${street})`)] : []),
+    ...(village ? [certain(`${self}.{0,40}?${lives}`), {source: lives, isCertain: false}] : []),
+  ]
+}
+
+const segmenter = new Intl.Segmenter('th', {granularity: 'word'})
+const beginsWithTitle = new RegExp(`^${title}`)
+
+/** Whether a name with the word beside it is not one word (แม่น้ำ) and does not begin or end inside one (ทองคำมี…). */
+function standsApart(text: string, start: number, found: string, name: string): boolean {
+  const from = Math.max(0, start - 30)
+  const around = text.slice(from, start + found.length + 30)
+  const breaks = [...[...segmenter.segment(around)].map(({index}) => from + index), from + around.length]
+  const end = start + found.length
+  const endsWell = breaks.includes(end) || name.length > longestSyllable
+  if (beginsWithTitle.test(found)) return endsWell
+  return endsWell && breaks.includes(start) && breaks.some((at) => at > start && at < end)
+}
+
+export function mentionsOf(text: string, {name, address, phone, email, nationalId}: Person): Mention[] {
+  const signs = [
+    ...nameSigns(name ?? ''),
+    ...phoneSigns(phone ?? ''),
+    ...houseSigns(address ?? ''),
+    ...whole(email),
+    ...whole(nationalId),
+  ]
+  return signs.flatMap(({source, isCertain, isName}) =>
+    [...text.matchAll(new RegExp(source, 'dgiu'))].flatMap((match) => {
+      const [start, end] = match.indices?.[1] ?? [0, 0]
+      const words = text.slice(start, end)
+      return isName && !standsApart(text, match.index, match[0], words) ? [] : [{start, end, words, isCertain}]
+    }),
+  )
+}
+
+export const certainMentionsOf = (text: string, person: Person): Mention[] =>
+  mentionsOf(text, person).filter(({isCertain}) => isCertain)
+
+/** Mentions that overlap get one mark. */
+export function withoutMentions(text: string, mentions: readonly Mention[], mark = hiddenMark): string {
+  let result = ''
+  let at = 0
+  for (const {start, end} of mentions.toSorted((one, other) => one.start - other.start)) {
+    if (start >= at) result += text.slice(at, start) + mark
+    at = Math.max(at, end)
+  }
+  return result + text.slice(at)
+}
+
+/** For a text that several people read: gives it as each of them may, with his own name and nobody else's. */
+export function withoutOthers(text: string, people: readonly (Person | null)[]): (reader: Person | null) => string {
+  const all = people.flatMap((person) => (person ? mentionsOf(text, person) : []))
+  return (reader) => {
+    const own = reader && all.length > 0 ? mentionsOf(text, reader) : []
+    const others = all.filter(({start, end}) => !own.some((his) => his.start <= start && end <= his.end))
+    return withoutMentions(text, others)
+  }
+}
