@@ -55,10 +55,7 @@ once('the cover sheet has the entry and an index of the steps, for those who may
   const {address, take, reference} = await docket({anonymous: 1})
   await take('note', {words: 'โทรนัดพยาน'})
   const {text} = await officer.get(`${address}/cover`)
-  t.regex(
-    text,
-    new RegExp(`${reference}[\\s\\S]*ไม่ลงชื่อ[\\s\\S]*${accused.name}[\\s\\S]*ขอเงินก่อนเบิกจ่าย[\\s\\S]*บันทึกประจำวัน`),
-  )
+  t.regex(text, new RegExp(`${reference}[\\s\\S]*ไม่ลงชื่อ[\\s\\S]*${accused.name}[\\s\\S]*บันทึกประจำวัน`))
   t.is(marks(text), 2)
   t.deepEqual(
     [(await officer.get(`${address}/cover?as=word`)).status, (await accused.get(`${address}/cover`)).status],

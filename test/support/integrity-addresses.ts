@@ -22,6 +22,7 @@ export const integrityAddresses: Record<string, May> = {
   ...form('/integrity/complaints/new', ['hr-head', 'hr-officer', 'head-of-office']),
   ...form('/integrity/dockets/:id/complainant/custodian'),
   ...form('/integrity/dockets/:id/complainant/opening'),
+  ...form('/integrity/dockets/:id/complainant/masking'),
   'POST /integrity/dockets/:id/complainant/noted': byDocket,
   'GET /integrity/dockets/:id/complainant/files/:file': byDocket,
   'POST /integrity/dockets/:id/complainant/:complainant/receipt': byDocket,

@@ -1,6 +1,5 @@
 import {newReceiptCode, receiptHash} from '../../platform/door/receipt-code.ts'
-import type {CleanedUpload} from '../../platform/files/clean/index.ts'
-import {attachAll} from '../../platform/files/index.ts'
+import {type CleanedUpload, setUncleanAside} from '../../platform/files/clean/index.ts'
 import {newId} from '../../platform/ids.ts'
 import {conflict, forbidden, invalidField, notFound} from '../../platform/refusal.ts'
 import type {Keys} from '../../platform/secrets.ts'
@@ -45,12 +44,7 @@ export function addComplainant(work: Work, keys: Keys, docket: DocketTable, send
 /** Puts on the sealed side what is not clean. @returns the rest, which may go into the docket */
 export async function sealUnclean(work: Work, keys: Keys, complainantId: string, files: readonly CleanedUpload[]) {
   const owner = {subject: complainantSubject, subjectId: complainantId, sealWith: complainantKeys(keys)}
-  await attachAll(
-    work,
-    files.filter(({isClean}) => !isClean),
-    {...owner, unitId: null},
-  )
-  return files.filter(({isClean}) => isClean)
+  return setUncleanAside(work, files, owner)
 }
 
 /** Those who may be named: whoever has a duty in the docket, but not he to whom each opening is told. */

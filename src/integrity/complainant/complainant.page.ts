@@ -49,6 +49,7 @@ export const complainantSection: Section = async ({parts: {db}, caller, opened, 
     sentAt: docket.channel === 'web' ? (rows[0]?.recordedAt ?? null) : null,
     tell: owed && {label: t(`complainant.owed.${owed}`), href: newStepAddress(docket.id, 'told')},
     receipt: uncoded ? sealedAddress(docket.id, `${uncoded.id}/receipt`) : null,
+    mask: allowed.keep ? sealedAddress(docket.id, 'masking') : null,
     name: holdsAny && allowed.assign ? sealedAddress(docket.id, 'custodian') : null,
     open: holdsAny && custodian?.accountId === caller.actor.accountId ? sealedAddress(docket.id, 'opening') : null,
     openings: openings.map(({recordedByName: by, recordedAt: at, reason, notedByName}) => ({

@@ -10,6 +10,7 @@ import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
+import {longestPhrases} from '../../platform/thai/phrases.ts'
 import {inWork} from '../../platform/work.ts'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
@@ -19,10 +20,21 @@ import * as act from './complainant.actions.ts'
 import {receiptPage, unsealedPage} from './complainant.page.ts'
 import {complainantsOf, custodianOf} from './complainant.store.ts'
 import {complainantKeys, complainantSubject, sealedAddress} from './complainant.ts'
+import {maskInDocket} from './masking.actions.ts'
 
 const change = changing(async (ctx, parts) => (await openDocket(ctx, parts)).docket, docketAddress, 'complainant.said.')
 const at = (below: string) => sealedAddress(':id', below)
 const reasonInput = z.object({reason: requiredText(1000)})
+const maskingFields: FieldDefinition[] = [
+  {
+    name: 'phrases',
+    kind: 'textarea',
+    label: 'desk.field.phrases',
+    help: 'complainant.masking.help',
+    max: longestPhrases,
+  },
+  {name: 'reason', kind: 'text', label: 'desk.field.reason', help: 'desk.help.reason', max: 500},
+]
 
 export function complainantRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
@@ -37,7 +49,7 @@ export function complainantRoutes(router: Routes, parts: Parts): void {
       const opened = await openDocket(ctx, parts)
       await act.assertCustodian({db: parts.db, actor: ctx.state.caller.actor}, opened.docket.id)
       const reason = {name: 'reason', kind: 'textarea', label: 'docket.field.unsealedFor', max: 1000} as const
-      showForm(ctx, parts, opened, 'opening', reason, given)
+      showForm(ctx, parts, opened, 'opening', [reason], given)
     },
     async submit(ctx) {
       await change(ctx, parts, '', (work, id) =>
@@ -47,6 +59,12 @@ export function complainantRoutes(router: Routes, parts: Parts): void {
       show(ctx, parts, 'integrity/complainant/unsealed', page)
       return null
     },
+  })
+  formRoute(router, {
+    path: at('masking'),
+    show: async (ctx, given) =>
+      showForm(ctx, parts, await openDocket(ctx, parts, 'keep'), 'masking', maskingFields, given),
+    submit: (ctx) => change(ctx, parts, 'masked', (work, id) => maskInDocket(work, parts.keys, id, ctx.state.body)),
   })
   actionRoute(router, at('noted'), (ctx) =>
     change(ctx, parts, 'noted', (work, id) => act.noteUnsealings(work, id, String(ctx.state.body.latest ?? ''))),
@@ -75,7 +93,7 @@ function showForm(
   parts: Parts,
   {docket}: Opened,
   name: string,
-  field: FieldDefinition,
+  fields: FieldDefinition[],
   given: Given,
   first = {},
 ) {
@@ -83,12 +101,12 @@ function showForm(
   const place = {
     title: t(`complainant.${name}.title`),
     above: docketCrumbs(docket, t),
-    lead: t(`complainant.${name}.${field.options?.length === 0 ? 'nobody' : 'lead'}`),
+    lead: t(`complainant.${name}.${fields[0]?.options?.length === 0 ? 'nobody' : 'lead'}`),
     verb: t(`complainant.${name}.title`),
     action: sealedAddress(docket.id, name),
     back: docketAddress(docket.id),
   }
-  show(ctx, parts, 'form', formPage(place, [field], given, t, first), given.status)
+  show(ctx, parts, 'form', formPage(place, fields, given, t, first), given.status)
 }
 
 async function showNaming(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
@@ -96,7 +114,7 @@ async function showNaming(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const options = act.mayGuard(opened, ctx.state.caller.actor.accountId).map(([value, label]) => ({value, label}))
   const field = {name: 'accountId', kind: 'radios', label: 'complainant.custodian.who', options} as const
   const accountId = (await custodianOf(parts.db, opened.docket.id))?.accountId ?? ''
-  showForm(ctx, parts, opened, 'custodian', field, given, {accountId})
+  showForm(ctx, parts, opened, 'custodian', [field], given, {accountId})
 }
 
 async function sendSealed(ctx: Ctx, parts: Parts): Promise<void> {

@@ -1,7 +1,7 @@
 // Who sent a complaint. It is kept apart from the docket, under a key that opens nothing else.
 import {seal, unseal} from '../../platform/encryption.ts'
 import {type Keys, keyFor} from '../../platform/secrets.ts'
-import {bareName} from '../../platform/thai/same-name.ts'
+import {certainMentionsOf, withoutMentions} from '../../platform/thai/mentions.ts'
 import {docketAddress} from '../docket/docket.ts'
 import type {ComplainantTable} from './tables.ts'
 
@@ -38,15 +38,6 @@ export function identityOf(keys: Keys, {id, identitySealed}: ComplainantTable): 
   }
 }
 
-/** Anything shorter could be an ordinary word or number. */
-const shortest = 7
-
-/** A text for the docket, without the writer's own full name, address and numbers, however they are spaced. */
-export function withoutWriter(text: string, identity: Identity | null): string {
-  if (identity === null) return text
-  const patterns = Object.values({...identity, name: bareName(identity.name ?? '')})
-    .map((part) => [...(part ?? '').replace(/[\s-]/g, '')])
-    .filter((signs) => signs.length >= shortest)
-    .map((signs) => signs.map((sign) => sign.replace(/[\\^$.*+?()[\]{}|]/, '\\$&')).join('[\\s-]{0,3}'))
-  return patterns.length > 0 ? text.replace(new RegExp(patterns.join('|'), 'gi'), '[ผู้ร้อง]') : text
-}
+/** A text for the docket, without what certainly means the writer. A namesake stays: he may be the accused. */
+export const withoutWriter = (text: string, identity: Identity | null): string =>
+  identity === null ? text : withoutMentions(text, certainMentionsOf(text, identity), '[ผู้ร้อง]')

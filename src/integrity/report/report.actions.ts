@@ -19,7 +19,7 @@ import {type Desk, isEnd} from '../docket/docket.ts'
 import {guard} from '../docket/guard.ts'
 import {lockDocket} from '../docket/held.ts'
 import type {DocketTable} from '../docket/tables.ts'
-import {atWork, writeStep} from '../step/step-write.ts'
+import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
 
 /** Begins a docket, unless an open one began with the same letter. Either way he gets a code of his own. */
 export async function sendLetter(work: Work, {keys, clock}: Parts, letter: Letter): Promise<{code: string}> {
@@ -50,7 +50,7 @@ export async function docketsOnWay(db: Reader, docketId: string): Promise<Docket
 
 type Addition = {words?: string; named?: readonly Desk[]; files?: readonly CleanedUpload[]}
 
-/** Adds to the docket in which the matter is dealt with now. @throws Refusal conflict: it has ended */
+/** Adds to the docket in which the matter is dealt with now, and to his own, which may be parted again. @throws Refusal conflict: it has ended */
 export async function addToComplaint(work: Work, parts: Parts, sender: ComplainantTable, addition: Addition) {
   const {words, named = [], files = []} = addition
   const {id} = (await docketsOnWay(work.db, sender.docketId)).at(-1) as DocketTable
@@ -58,13 +58,16 @@ export async function addToComplaint(work: Work, parts: Parts, sender: Complaina
   if (isEnd(dossier.docket.state)) throw conflict('publicReport.problem.ended')
   const uploads = await sealUnclean(work, parts.keys, sender.id, files)
   const sealed = files.length - uploads.length
-  await writeStep(work, atWork(work, parts, dossier), {
+  const step: NewStep<'added'> = {
     kind: 'added',
     details: {},
     onDay: await receivedNow(work.db, parts.clock),
     words: words === undefined ? null : withoutWriter(words, identityOf(parts.keys, sender)),
     said: sealed > 0 ? [{label: 'complainant.added.sealed', value: String(sealed)}] : [],
     uploads,
-  })
-  await guard(work, id, named)
+  }
+  for (const docketId of new Set([id, sender.docketId])) {
+    await writeStep(work, atWork(work, parts, await lockDocket(work, docketId)), step)
+    await guard(work, docketId, named)
+  }
 }

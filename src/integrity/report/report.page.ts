@@ -6,21 +6,27 @@ import {
   filesField,
   type Sender,
   type Sent,
+  showsWriterField,
   strangersForm,
 } from '../../platform/door/door.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
 import type {Given} from '../../platform/http/form-route.ts'
 import {refusedNotice} from '../../platform/identity/index.ts'
 import type {Translate} from '../../platform/messages/index.ts'
+import type {Keys} from '../../platform/secrets.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import {withoutOthers} from '../../platform/thai/mentions.ts'
 import {newsForCentre} from '../centre/centre.ts'
+import {complainantsOf} from '../complainant/complainant.store.ts'
+import {identityOf} from '../complainant/complainant.ts'
 import type {ComplainantTable} from '../complainant/tables.ts'
 import {letterFields, longest, namedField} from '../complaint/letter.ts'
 import {dossiersOf} from '../docket/docket.store.ts'
 import {isEnd} from '../docket/docket.ts'
 import {ever} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
+import {idsJoinedTo} from '../screening/joined.store.ts'
 import {docketsOnWay} from './report.actions.ts'
 
 export function reportPage(office: string, ticket: string, given: Given, t: Translate) {
@@ -37,13 +43,22 @@ function progressOf({state, caseOn}: DocketTable) {
   return caseOn === null ? 'screening' : 'underWay'
 }
 
-/** What was told in his own docket; of one that it was joined to, the result. */
-async function toldOn(db: Reader, way: DocketTable[], t: Translate) {
-  return (await dossiersOf(db, way)).flatMap((dossier, at) =>
-    ever({...dossier, who: null}, 'told')
-      .filter(({details}) => at === 0 || details.what === 'result')
-      .map(({onDay, details, words}) => ({onDay, what: t(`complainant.what.${details.what}`), words})),
-  )
+/** What was told in his own docket since he wrote; of one that it was joined to, the result since. Never another's name. */
+async function toldOn(db: Reader, keys: Keys, sender: ComplainantTable, way: DocketTable[], t: Translate) {
+  const dossiers = await dossiersOf(db, way)
+  const ids = new Set([...way.map(({id}) => id), ...(await idsJoinedTo(db, way.at(-1)?.id ?? ''))])
+  const writers = (await Promise.all([...ids].map((id) => complainantsOf(db, id)))).flat()
+  const people = writers.map((row) => identityOf(keys, row))
+  return dossiers.flatMap((dossier, at) => {
+    const joinedAt = dossiers[at - 1]?.steps.findLast(({kind}) => kind === 'joined')?.id ?? ''
+    return ever({...dossier, who: null}, 'told')
+      .filter(({id, details}) => id > sender.id && (at === 0 || (details.what === 'result' && id > joinedAt)))
+      .map(({onDay, details, words}) => ({
+        onDay,
+        what: t(`complainant.what.${details.what}`),
+        words: words && withoutOthers(words, people)(identityOf(keys, sender)),
+      }))
+  })
 }
 
 /** His code now opens the centre's page as well. */
@@ -51,7 +66,7 @@ const isAtCentre = async (db: Reader, docketId: string, today: Day): Promise<boo
   (await readSetting(db, 'centre.open', today)) === 'on' && (await newsForCentre({db}, [docketId]))[0]?.isSent === true
 
 export async function progressPage(
-  db: Reader,
+  {db, keys}: {db: Reader; keys: Keys},
   {sender, visit, megabytes}: Following<ComplainantTable & Sender>,
   sent: Sent,
   today: Day,
@@ -65,10 +80,7 @@ export async function progressPage(
     {name: 'words', kind: 'textarea', label: 'publicReport.field.words', help: 'publicReport.help.what', max: longest},
     namedField(t),
   ]
-  const files: FieldDefinition[] = [
-    filesField(megabytes),
-    {name: 'showsWriter', kind: 'checkbox', label: 'publicReport.field.showsWriter', optional: true},
-  ]
+  const files = [filesField(megabytes), showsWriterField]
   return {
     title: t(visit.isNew ? 'door.received' : 'publicReport.follow'),
     crumbs: [],
@@ -84,7 +96,7 @@ export async function progressPage(
       items: [],
     },
     atCentre: progress === 'sentOn' && now === own && (await isAtCentre(db, own.id, today)),
-    told: await toldOn(db, way, t),
+    told: await toldOn(db, keys, sender, way, t),
     refused: refusedNotice(sent.given, t),
     isOpen: !isEnd(now.state),
     // what he typed comes back even when it can no longer be added

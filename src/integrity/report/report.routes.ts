@@ -1,7 +1,8 @@
 // A complainant sends his letter; with his receipt code he reads how far the matter is, and adds to it.
 import {z} from 'zod'
 import {doorRoutes} from '../../platform/door/door.routes.ts'
-import {flag, requiredText} from '../../platform/http/fields.ts'
+import {secretFiles} from '../../platform/door/door.ts'
+import {requiredText} from '../../platform/http/fields.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {readSetting} from '../../platform/settings/index.ts'
@@ -13,7 +14,6 @@ import {reportDoor} from './report.door.ts'
 import {progressPage, reportPage} from './report.page.ts'
 
 const wordsInput = z.object({words: requiredText(longest), named: letterInput.shape.named})
-const filesInput = z.object({showsWriter: flag()})
 
 export function reportRoutes(router: Routes, parts: Parts): void {
   doorRoutes(router, parts, {
@@ -29,7 +29,7 @@ export function reportRoutes(router: Routes, parts: Parts): void {
     },
     senderOf: complainantByReceipt,
     async showProgress(ctx, following, sent) {
-      const page = await progressPage(parts.db, following, sent, parts.clock.today(), wordsFor(ctx))
+      const page = await progressPage(parts, following, sent, parts.clock.today(), wordsFor(ctx))
       show(ctx, parts, 'integrity/report/progress', page, sent.given.status)
     },
     forms: {
@@ -39,13 +39,8 @@ export function reportRoutes(router: Routes, parts: Parts): void {
       },
     },
     files({state}, sender, sent) {
-      const {showsWriter} = readForm(filesInput, state.body)
-      const files = sent.map((file) => ({...file, isClean: file.isClean && !showsWriter}))
-      const values = {count: files.length, sealed: files.filter(({isClean}) => !isClean).length}
-      return {
-        keep: (work) => addToComplaint(work, parts, sender, {files}),
-        said: {key: values.sealed > 0 ? 'publicReport.said.sealed' : 'door.said.files', values},
-      }
+      const {files, said} = secretFiles(state.body, sent)
+      return {keep: (work) => addToComplaint(work, parts, sender, {files}), said}
     },
   })
 }

@@ -1,4 +1,5 @@
 // The cover sheet of a docket, for the file on paper: the entry of the complaint and the index of its steps.
+// Whoever carries the folder reads it, so it has none of the complainant's words, not even his title.
 import {cell, figure, heading, lines, type PaperBlock, shownDocument} from '../../platform/decision/index.ts'
 import {showDocument} from '../../platform/documents/index.ts'
 import {filesOfRecord, filesOfRecords} from '../../platform/files/index.ts'
@@ -21,11 +22,7 @@ export function coverRoutes(router: Routes, parts: Parts): void {
 }
 
 function entryOf({docket, accused}: Dossier, files: number): PaperBlock[] {
-  const texts = (['against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const).flatMap((name) =>
-    docket[name] ? [heading(thai(`docket.field.${name}`)), ...lines(docket[name])] : [],
-  )
   const entry = facts({
-    เรื่อง: docket.title,
     วันที่รับเรื่อง: longDay(docket.receivedOn),
     ช่องทาง: [thai(`docket.channel.${docket.channel}`), docket.sender, docket.letter].filter(Boolean).join(' '),
     ผู้ร้อง: docket.kind === 'complaint' ? (docket.anonymous === 1 ? 'ไม่ลงชื่อ' : 'ไม่แสดงในแฟ้ม') : null,
@@ -34,7 +31,7 @@ function entryOf({docket, accused}: Dossier, files: number): PaperBlock[] {
     สถานะ: thai(`docket.state.${docket.state}`),
   })
   const people = accused.length > 0 ? [heading(thai('docket.accused')), ...lines(accused.map(withPost).join('\n'))] : []
-  return [entry, ...people, ...texts]
+  return [entry, ...people]
 }
 
 function indexOf(dossier: Dossier, rows: readonly StepTable[], files: readonly {subjectId: string}[]): PaperBlock[] {

@@ -1,6 +1,9 @@
 // Somebody without an account who follows what he sent, and the forms he is shown.
 import {nobody} from '../access/actor.ts'
+import type {CleanedUpload} from '../files/clean/index.ts'
 import {acceptedFiles} from '../files/index.ts'
+import type {State} from '../http/context.ts'
+import {flag} from '../http/fields.ts'
 import {type FieldDefinition, formModel} from '../http/form.ts'
 import type {Given} from '../http/form-route.ts'
 import {refusedNotice} from '../identity/index.ts'
@@ -39,6 +42,21 @@ export const filesField = (megabytes: number): FieldDefinition => ({
   multiple: true,
   accept: acceptedFiles(),
 })
+
+export const showsWriterField: FieldDefinition = {
+  name: 'showsWriter',
+  kind: 'checkbox',
+  label: 'publicReport.field.showsWriter',
+  optional: true,
+}
+
+/** The files of somebody who must stay unknown, with what he is answered. Those that he says show him are not clean. */
+export function secretFiles(body: State['body'], sent: readonly CleanedUpload[]) {
+  const showsWriter = flag().catch(true).parse(body.showsWriter)
+  const files = sent.map((file) => ({...file, isClean: file.isClean && !showsWriter}))
+  const values = {count: files.length, sealed: files.filter(({isClean}) => !isClean).length}
+  return {files, said: {key: values.sealed > 0 ? 'publicReport.said.sealed' : 'door.said.files', values}}
+}
 
 export const codePage = (area: string, path: string, given: Given, t: Translate) => ({
   title: t(`${area}.follow`),

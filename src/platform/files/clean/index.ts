@@ -2,6 +2,8 @@
 import {extname} from 'node:path'
 import type {Upload} from '../../http/context.ts'
 import {invalid, type Problem} from '../../refusal.ts'
+import type {Work} from '../../work.ts'
+import {attachAll} from '../attachments.ts'
 import {knowFile} from '../file-kind.ts'
 import type {Cleaned, Cleaner} from './cleaned.ts'
 import {cleanOffice} from './office.ts'
@@ -60,4 +62,18 @@ export async function cleanUploads(uploads: readonly Upload[]): Promise<CleanedU
     cleaned.push({field, name: `ไฟล์-${at + 1}.${extension}`, ...(await cleanFile(extension, bytes))})
   }
   return cleaned
+}
+
+/** Whether it bears a name that `cleanUploads` gives. */
+export const hasNeutralName = ({name}: Pick<Upload, 'name'>): boolean => /^ไฟล์-\d+\.\w+$/.test(name)
+
+/** Stores what is not clean with a record that has no readers. @returns the rest, which officers may see */
+export async function setUncleanAside(
+  work: Work,
+  files: readonly CleanedUpload[],
+  owner: Omit<Parameters<typeof attachAll>[2], 'unitId'>,
+): Promise<CleanedUpload[]> {
+  const unclean = files.filter(({isClean}) => !isClean)
+  await attachAll(work, unclean, {...owner, unitId: null})
+  return files.filter(({isClean}) => isClean)
 }
