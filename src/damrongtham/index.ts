@@ -72,7 +72,12 @@ export const damrongtham: Slice = {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
     'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,
   },
-  jobs: link.linkJobs,
+  jobs: {
+    ...link.linkJobs,
+    'damrongtham.protect-petitioners': later(
+      async () => (await import('./petitioner/protect.job.ts')).protectPetitioners,
+    ),
+  },
   papers: link.linkPapers,
   dispatches: link.linkDispatches,
   sends: async () => [

@@ -1,9 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {names} from '../../src/damrongtham/field/hard-case.ts'
 import {readCoordinates} from '../../src/damrongtham/field/visit.ts'
 import {docketAddress} from '../../src/integrity/docket/docket.ts'
 import type {Client} from '../support/app.ts'
-import {centreOffice, villager} from '../support/centre.ts'
+import {centreOffice} from '../support/centre.ts'
 import {committeeIn, memberOf} from '../support/committees.ts'
 import {samples} from '../support/files.ts'
 import {htmlProblems} from '../support/html.ts'
@@ -57,11 +56,6 @@ test("a third person's data are hidden in a site visit too", async (t) => {
   await send(t, head, `${address}/visits/new`, {...visit, found: 'นายสมปอง ทองดี ป่วยติดเตียง'})
   await send(t, head, `${address}/hiding`, {phrases: 'สมปอง ทองดี', reason: 'เจ้าของข้อมูลขอ'})
   t.notRegex((await head.get(address)).text, /สมปอง/)
-})
-
-test('a summary names the petitioner by his whole name, his first name with a title, or his number', (t) => {
-  for (const text of ['บัวลา  ผาสุข แจ้งว่า', 'คุณบัวลาแจ้งว่า', 'โทร ๐๘๑ ๐๐๐ ๐๐๑๒']) t.true(names(text, villager), text)
-  t.false(names('ผู้ร้องขอให้อยู่อย่างผาสุข', villager))
 })
 
 /** A matter that was offered to a fact-finding committee, whose meeting is today. */

@@ -119,3 +119,10 @@ test('a workbook with wrong rows names them all and changes nothing', async (t) 
   t.deepEqual([...new Set(text.match(/แถว \d\b/g))], ['แถว 3', 'แถว 4', 'แถว 5', 'แถว 6', 'แถว 7', 'แถว 8'])
   t.deepEqual(await numbered(), [])
 })
+
+test('the workbook for another system does not name a secret petitioner in a title', async (t) => {
+  const {matter, exported} = await office(t)
+  await matter({petitionerKind: 'secret', title: 'นางบัวลาร้องเรื่องถนน'})
+  const [sheet] = await readSheets(await exported())
+  t.regex(sheet?.rows.flatMap(({cells}) => cells.map(textOf)).join() ?? '', /นาง\[ปกปิด\]ร้องเรื่องถนน/)
+})

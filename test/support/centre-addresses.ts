@@ -24,6 +24,7 @@ export const centreAddresses: Record<string, May> = {
   'POST /damrongtham/matters/:id/correction': keeps,
   'GET /damrongtham/matters/:id/reveal': keeps,
   'POST /damrongtham/matters/:id/reveal': keeps,
+  'GET /damrongtham/matters/:id/reveal/files/:file': ['centre-head'],
   'GET /damrongtham/matters/:id/code': keeps,
   'POST /damrongtham/matters/:id/code': keeps,
   'GET /damrongtham/matters/:id/contact': keeps,

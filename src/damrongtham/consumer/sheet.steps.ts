@@ -11,6 +11,9 @@ import {formatBaht} from '../../platform/thai/money.ts'
 import {isNationalId} from '../../platform/thai/national-id.ts'
 import {dayWithin, letterField, optionalDayWithin, type Step, typedDay} from '../counter/step.ts'
 import {isOpen} from '../matter/matter.ts'
+import {isUnknown} from '../matter/petitioner.ts'
+import {namingProblems} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {disputePapers} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
 import {awaited, type Case, notices, noticesMissing} from './consumer.ts'
@@ -79,7 +82,10 @@ export const sheet: Step<Case> = {
       mayName: dispute.mayName ? 'yes' : '',
     }
   },
-  async take(work, _parts, it, body) {
+  async take(work, parts, it, body) {
+    // the firm and the sub-committee read these
+    const texts = Object.fromEntries(['goods', 'damage', 'wish'].map((name) => [name, String(body[name] ?? '')]))
+    const unknown = (await petitionersWith(work.db, parts.keys, it.matter)).filter(isUnknown)
     const given = readForm(
       z.object({
         firmName: requiredText(240),
@@ -99,6 +105,7 @@ export const sheet: Step<Case> = {
         mayName: flag().transform((is) => Number(is && hasName(it))),
       }),
       body,
+      namingProblems(texts, unknown),
     )
     if (it.dispute) await disputes.change(work, it.dispute, given)
     else await disputes.add(work, {...given, unitId: it.matter.unitId}, 'added', {}, it.matter.id)

@@ -14,7 +14,7 @@ import {entrySubject, linkSubject} from '../link/link.ts'
 import {readNumber} from '../list/list.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNumber, matterSubject, noteSubject} from '../matter/matter.ts'
-import {identityOf} from '../matter/petitioner.ts'
+import {identityOf, petitionerSubject} from '../matter/petitioner.ts'
 import {thai} from '../telling/telling.ts'
 
 type Numbered = {id: string; number: number; fiscalYear: number}
@@ -75,6 +75,7 @@ async function destroy(work: Work, id: string): Promise<void> {
   const rows = await rowsOf(db, ids)
   await wipe(work, {
     [matterSubject]: ids,
+    [petitionerSubject]: ids,
     [noteSubject]: idsOf(rows.notes),
     [visitSubject]: idsOf(rows.visits),
     [linkSubject]: idsOf(rows.links),

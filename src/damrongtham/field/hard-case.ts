@@ -5,27 +5,13 @@ import {hasRole} from '../../platform/access/actor.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
 import type {OfferKind, TiesOf} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
-import {bareName} from '../../platform/thai/same-name.ts'
-import {searchText} from '../../platform/thai/search-key.ts'
 import type {Listener} from '../../platform/work.ts'
 import {placeOf} from '../matter/matter.page.ts'
-import {petitionerOf} from '../matter/matter.store.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
-import {type Identity, identityOf} from '../matter/petitioner.ts'
+import {mentionsIn} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {itemsHandedOver, mattersToOffer, offersHandedOver} from './hard-case.store.ts'
 import {takeFromCommittees} from './taking-back.ts'
-
-const plain = (text: string) => searchText(text).replace(/[-.()]/g, '')
-
-/** Thai has no spaces, so a first name alone counts only after a title or `คุณ`: many are everyday words. */
-export function names(text: string, {name, phone, email}: Identity): boolean {
-  const whole = bareName(name ?? '')
-  const [first] = whole.split(' ')
-  const called = first ? ['นาย', 'นาง', 'นางสาว', 'น.ส.', 'คุณ'].map((title) => title + first) : []
-  const phones = plain(phone ?? '').match(/\d{9,10}/g) ?? []
-  const signs = [whole, email ?? '', ...called, ...phones].map(plain).filter((sign) => sign.length > 4)
-  return signs.some((sign) => plain(text).includes(sign))
-}
 
 export const offeredMatters: OfferKind = {
   label: 'matter.many',
@@ -50,8 +36,14 @@ export const offeredMatters: OfferKind = {
   note: {
     help: 'siteVisit.committee.help',
     async problem({db, keys}, id, note) {
-      const identity = identityOf(keys, await petitionerOf(db, id))
-      return identity && names(note, identity) ? 'siteVisit.committee.named' : null
+      const petitioners = await petitionersWith(db, keys, {id, joinedToId: null})
+      // consent to be named is for the agency, not for a committee
+      return mentionsIn(
+        note,
+        petitioners.map((each) => ({...each, mayShare: 0})),
+      ).length > 0
+        ? 'siteVisit.committee.named'
+        : null
     },
   },
   hearsMinutes: true,

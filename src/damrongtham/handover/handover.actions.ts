@@ -1,6 +1,6 @@
 import {type Handed, takeFromCentre} from '../../integrity/index.ts'
 import type {Reader} from '../../platform/db/database.ts'
-import {removeFile, uploadsFrom} from '../../platform/files/index.ts'
+import {filesOfRecord, removeFile, uploadsFrom} from '../../platform/files/index.ts'
 import {conflict} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
@@ -13,7 +13,7 @@ import {entriesOf, linksOf} from '../link/link.store.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {identityOf} from '../matter/petitioner.ts'
+import {identityOf, petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {taken, takenAt} from '../mobile/outing.store.ts'
 import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
@@ -73,6 +73,7 @@ export async function handOver(work: Work, parts: Parts, id: string, {version, .
 async function contentOf({db}: Work, {keys}: Parts, row: MatterTable) {
   const [petitioner, written] = [await petitionerOf(db, row.id), (await notesOf(db, row.id)).reverse()]
   const files = await filesIn(db, row.id)
+  const sealed = await filesOfRecord(db, petitionerSubject, row.id)
   const identity = identityOf(keys, petitioner)
   const handed: Handed = {
     title: row.title,
@@ -90,8 +91,9 @@ async function contentOf({db}: Work, {keys}: Parts, row: MatterTable) {
     wantsSecrecy: row.petitionerKind === 'secret',
     receiptHash: petitioner.receiptHash,
     files: uploadsFrom({db, keys}, files),
+    sealedFiles: uploadsFrom({db, keys}, sealed),
   }
-  return {row, petitioner, written, files, handed}
+  return {row, petitioner, written, files: [...files, ...sealed], handed}
 }
 
 /** What agencies and a consumer's sheet say. Their rows go out of everybody's sight with the matter. */

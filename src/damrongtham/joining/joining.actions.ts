@@ -2,6 +2,7 @@
 // none joined to it, so there are neither chains nor circles.
 import {z} from 'zod'
 import {lockProvince} from '../../personnel/index.ts'
+import type {Reader} from '../../platform/db/database.ts'
 import {problemAt} from '../../platform/http/between-fields.ts'
 import type {State} from '../../platform/http/context.ts'
 import {requiredText} from '../../platform/http/fields.ts'
@@ -13,8 +14,10 @@ import {disputeIds} from '../consumer/consumer.store.ts'
 import {numbered} from '../list/list.store.ts'
 import {readNumber} from '../list/list.ts'
 import {matters, notesOf} from '../matter/matter.store.ts'
-import {type MatterState, matterNumber} from '../matter/matter.ts'
+import {isOpen, type MatterState, matterNumber} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {lapseResultsOf} from '../telling/telling.actions.ts'
+import {resultOf} from '../telling/telling.store.ts'
 import {joinedTo, knownAs} from './joining.store.ts'
 
 type Body = State['body']
@@ -23,6 +26,10 @@ export const mostJoined = 200
 
 /** What an agency has, or what has ended, runs its own course. */
 export const mayBeJoined = ({state}: {state: MatterState}): boolean => state === 'new' || state === 'ours'
+
+/** A result that was told, or an end, was not meant for whoever comes later. */
+export const takesOthers = async (db: Reader, matter: MatterTable): Promise<boolean> =>
+  isOpen(matter) && (await resultOf(db, matter.id)) === undefined
 
 /** The matters that were ticked or typed. @throws Refusal invalid */
 async function chosenIn({db, ability}: Work, main: MatterTable, body: Body): Promise<string[]> {
@@ -72,22 +79,33 @@ export async function joinMatters(work: Work, {id, unitId}: Pick<MatterTable, 'i
   await lockProvince(work.db, unitId)
   const main = await matters.held(work, id, 'keep', null)
   if (main.state === 'joined') throw conflict('desk.problem.isJoined')
+  if (!(await takesOthers(work.db, main))) throw conflict('desk.problem.hasEnded')
   const ids = await chosenIn(work, main, body)
+  let {urgent} = main
   for (const each of ids) {
     const other = await matters.held(work, each, 'keep', null)
     if (!mayBeJoined(other)) throw conflict('refusal.changed')
+    urgent = Math.max(urgent, other.urgent)
+    await lapseResultsOf(work, each)
     for (const {id: own} of await joinedTo(work.db, work.ability, each))
       await matters.change(work, await matters.locked(work, own, null), {joinedToId: id}, 'joined')
     await matters.change(work, other, {state: 'joined', joinedToId: id}, 'joined')
   }
-  matters.tell(work, main, 'gathered', {after: {joinedCount: ids.length}})
+  const changed = urgent > main.urgent ? await matters.update(work, main, {urgent}) : {}
+  matters.tell(work, main, 'gathered', {...changed, after: {...changed.after, joinedCount: ids.length}})
 }
 
-/** It goes on where it stood: with the centre if it had been sorted. @throws Refusal forbidden; invalid; conflict */
+/** @throws Refusal forbidden; invalid; conflict */
 export async function partMatter(work: Work, id: string, body: Body): Promise<void> {
   const matter = await matters.held(work, id, 'keep', null)
   if (matter.state !== 'joined') throw conflict('desk.problem.notJoined')
   const {reason} = readForm(z.object({reason: requiredText(500)}), body)
-  const wasSorted = (await notesOf(work.db, id)).some(({kind}) => kind === 'sorted')
-  await matters.change(work, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', {reason})
+  await standAlone(work, matter, {reason})
+}
+
+/** A locked matter goes on where it stood: with the centre if it had been sorted, and without the result of the others. */
+export async function standAlone(work: Work, matter: MatterTable, more: {reason?: string} = {}): Promise<void> {
+  const wasSorted = (await notesOf(work.db, matter.id)).some(({kind}) => kind === 'sorted')
+  await lapseResultsOf(work, matter.id)
+  await matters.change(work, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
 }

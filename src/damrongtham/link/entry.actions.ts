@@ -4,6 +4,9 @@ import {conflict, forbidden, invalid, invalidField} from '../../platform/refusal
 import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
+import {isUnknown} from '../matter/petitioner.ts'
+import {namingProblems} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {type LinkClock, linkClock} from './clock.ts'
 import {acts, type Entered, entryProblems, isOnPaper, mayEnter} from './entry.ts'
 import {followAgencies} from './follow.ts'
@@ -54,13 +57,20 @@ export async function enterAct(
   given: Entered,
   uploads: readonly Upload[] = [],
 ): Promise<void> {
-  const {link} = await lockLink(work, id)
+  const {link, matter} = await lockLink(work, id)
   const act = acts[name]
   if (!mayEnter(work.ability, act, link)) throw forbidden()
   if (!act.when(link, await originOf(work.db, link))) throw conflict('link.problem.overtaken')
   if (version !== null && version !== link.version) throw conflict('link.problem.meanwhile')
   const right = name === 'not-ours' ? bodyOf(await agenciesOf(work.db, link.unitId, work.today), given) : null
-  const problems = [...entryProblems(name, link, given, work.today), ...(right?.problems ?? [])]
+  // only the centre's words are checked: a refusal would let an agency try names
+  const isForAgency = act.by === 'keep' && !act.inner
+  const unknown = isForAgency ? (await petitionersWith(work.db, parts.keys, matter)).filter(isUnknown) : []
+  const problems = [
+    ...entryProblems(name, link, given, work.today),
+    ...(right?.problems ?? []),
+    ...namingProblems({words: given.words}, unknown),
+  ]
   if (problems.length > 0) throw invalid(problems)
   if (right?.body && isSameBody(right.body, link)) throw invalidField('agencyId', 'link.problem.itself')
   const clock = await linkClock(parts, work.db)

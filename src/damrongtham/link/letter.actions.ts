@@ -6,13 +6,14 @@ import type {Parts} from '../../platform/slice.ts'
 import {buddhistOffset, type Day, yearOf} from '../../platform/thai/day.ts'
 import {assertUnchanged} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
-import {matters, petitionerOf} from '../matter/matter.store.ts'
-import {identityOf} from '../matter/petitioner.ts'
+import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {namingProblems} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {linkClock} from './clock.ts'
 import {followAgencies} from './follow.ts'
 import {enter, lockLink, restand} from './held.ts'
-import {agenciesOf, bodyOf, givesAway, headOf, isExempt, type Letter} from './letter.ts'
+import {agenciesOf, bodyOf, headOf, isExempt, type Letter} from './letter.ts'
 import {links, linksOf, nextNumber, originOf} from './link.store.ts'
 import {isDraft, isLive, isSameBody, isSendable, linkPaper, linkSubject, mayBeNamed} from './link.ts'
 import type {LinkTable} from './tables.ts'
@@ -24,20 +25,19 @@ export async function examine(
   {db, today}: Pick<Work, 'db' | 'today'>,
   {keys}: Pick<Parts, 'keys'>,
   {origin, others}: Place,
-  given: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed'>,
+  given: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed' | 'namesake'>,
 ) {
   const {agency, body, problems} = bodyOf(await agenciesOf(db, origin.unitId, today), given)
   const wrong = (field: string, key: string): Problem[] => [{field, message: {key: `link.problem.${key}`}}]
-  const isPerson = origin.petitionerKind === 'person' || origin.petitionerKind === 'secret'
-  const identity = isPerson ? identityOf(keys, await petitionerOf(db, origin.id)) : null
-  const named = (['title', 'what', 'spot'] as const).filter(
-    (name) => identity && givesAway(given[name] ?? '', identity),
+  const people = (await petitionersWith(db, keys, origin)).filter(
+    ({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency',
   )
+  const {title, what, spot, namesake} = given
   const isTwice = body !== null && others.some((other) => isLive(other) && isSameBody(other, body))
   problems.push(
     ...(body === null && given.agencyId === null ? wrong('agencyId', 'nobody') : []),
     ...(isTwice ? wrong(given.agencyId === null ? 'outside' : 'agencyId', 'twice') : []),
-    ...named.flatMap((name) => wrong(name, 'named')),
+    ...namingProblems({title, what, spot}, people, namesake),
     ...(given.needed !== null && !mayBeNamed(origin) ? wrong('needed', 'secret') : []),
   )
   return {agency, body, problems}

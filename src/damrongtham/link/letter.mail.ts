@@ -4,9 +4,8 @@ import {holdersOver} from '../../platform/dispatch/dispatch.store.ts'
 import type {Dispatching, Outgoing} from '../../platform/dispatch/dispatch.ts'
 import {issuedEnclosure, lastEdition} from '../../platform/documents/enclosure.ts'
 import {translator} from '../../platform/messages/index.ts'
-import {petitionerOf} from '../matter/matter.store.ts'
-import {identityOf} from '../matter/petitioner.ts'
-import {givesAway} from './letter.ts'
+import {mentionsIn} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {links, originOf} from './link.store.ts'
 import {isWithAgency, linkAddress, linkPaper, linkSubject} from './link.ts'
 
@@ -34,8 +33,9 @@ export const linkMail: Dispatching = {
         if (reader && !can(reader, 'open', linkSubject, link)) return null
         // the petitioner may have been entered or corrected after the letter was written
         const origin = await originOf(db, link)
-        const identity = identityOf(keys, await petitionerOf(db, origin.id))
-        const safe = (text: string) => (identity && givesAway(text, identity) ? thai('print.withheld') : text)
+        const petitioners = await petitionersWith(db, keys, origin)
+        const safe = (text: string) =>
+          mentionsIn(text, petitioners).some(({isCertain}) => isCertain) ? thai('print.withheld') : text
         const fill = {title: safe(link.title), what: safe(link.what), spot: safe(link.spot ?? '')}
         const {main} = await issuedEnclosure(db, linkPaper, id, {fill})
         return {subject: label, enclosures: [{title: label, main}], href: linkAddress(id)}

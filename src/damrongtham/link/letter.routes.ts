@@ -117,6 +117,9 @@ async function showForm(ctx: Ctx, parts: Parts, occasion: Occasion, given: Given
     field('title', 'text', {max: 240}),
     field('spot', 'text', {max: 500, optional: true}),
     field('what', 'textarea', {help: 'link.form.whatHelp', max: mostWords, rows: 8}),
+    ...(given.values
+      ? [field('namesake', 'checkbox', {label: 'link.form.namesake', help: 'link.form.namesakeHelp'})]
+      : []),
     field('soFar', 'radios', {options: soFars.map((value) => ({value, label: t(`link.soFar.${value}`)}))}),
     ...(isHead && informant === 'blank'
       ? [field('needed', 'textarea', {help: 'link.form.neededHelp', max: 2000, rows: 2, optional: true})]
@@ -146,7 +149,12 @@ async function submit(ctx: Ctx, parts: Parts, {name, origin, link, write}: Occas
         ({id}) => name === 'on' || id !== link?.id,
       )
       const texts = {title: typed('title') ?? '', what: typed('what') ?? '', spot: typed('spot'), needed: null}
-      const given = {agencyId: typed('agencyId'), outside: typed('outside'), ...texts}
+      const given = {
+        agencyId: typed('agencyId'),
+        outside: typed('outside'),
+        ...texts,
+        namesake: letterInput.shape.namesake.safeParse(body.namesake).data,
+      }
       readForm(letterInput, body, (await examine(work, parts, {origin, others}, given)).problems)
     }
     return linkAddress(await write(work, readForm(letterInput, body)))

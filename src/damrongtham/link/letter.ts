@@ -8,10 +8,6 @@ import type {FieldDefinition} from '../../platform/http/form.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
-import {arabicDigits} from '../../platform/thai/digits.ts'
-import {bareName} from '../../platform/thai/same-name.ts'
-import {searchText} from '../../platform/thai/search-key.ts'
-import type {Identity} from '../matter/petitioner.ts'
 
 export const soFars = ['not-yet', 'told', 'advised'] as const
 export const mostWords = 20_000
@@ -25,6 +21,8 @@ export const letterInput = z.object({
   title: requiredText(240),
   what: requiredText(mostWords),
   spot: optionalText(500),
+  /** A part of a petitioner's name in the text means somebody else, or is an everyday word. */
+  namesake: flag().optional(),
   soFar: choice(soFars),
   needed: optionalText(2000),
 })
@@ -73,12 +71,3 @@ export function bodyOf(agencies: readonly Agency[], {agencyId, outside}: Pick<Le
 /** Each line of the setting is one kind of body: words that stand in such names, with commas between them. */
 export const isExempt = (kinds: readonly string[], name: string): boolean =>
   kinds.flatMap((line) => line.split(',')).some((word) => word.trim() !== '' && name.includes(word.trim()))
-
-/** Shorter ones are words of everyday. */
-const shortest = 6
-const squeezed = (text: string) => searchText(arabicDigits(text)).replace(/[\s().-]/g, '')
-
-export const givesAway = (text: string, {name, phone, email}: Identity): boolean =>
-  [bareName(name ?? ''), phone ?? '', email ?? '']
-    .map(squeezed)
-    .some((mark) => mark.length >= shortest && squeezed(text).includes(mark))

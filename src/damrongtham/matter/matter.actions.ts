@@ -1,5 +1,6 @@
 import {lockProvince} from '../../personnel/index.ts'
 import {newReceiptCode, receiptHash} from '../../platform/door/receipt-code.ts'
+import {type CleanedUpload, cleanUploads, setUncleanAside} from '../../platform/files/clean/index.ts'
 import {attachAll} from '../../platform/files/index.ts'
 import type {Upload} from '../../platform/http/context.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -9,7 +10,7 @@ import type {Given} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {matters, nextNumber, notes, petitioners} from './matter.store.ts'
 import {matterSubject, noteSubject} from './matter.ts'
-import {type Identity, sealedIdentity} from './petitioner.ts'
+import {type Identity, isUnknown, petitionerSubject, sealedIdentity} from './petitioner.ts'
 import type {MatterTable, NoteTable} from './tables.ts'
 
 export type Entry = Omit<Given<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'>
@@ -47,9 +48,14 @@ export async function beginMatter(
     receiptHash: receiptHash(keys, code),
     ...(identity && sealedIdentity(keys, id, identity)),
   })
-  await attachAll(work, uploads, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
+  const open = isUnknown(entry) ? await sealUnclean(work, keys, id, await cleanUploads(uploads)) : uploads
+  await attachAll(work, open, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
   return {matter: await matters.locked(work, id, null), code}
 }
+
+/** Puts on the sealed side what is not clean. @returns the rest, which may stand in the matter */
+export const sealUnclean = (work: Work, keys: Parts['keys'], matterId: string, files: readonly CleanedUpload[]) =>
+  setUncleanAside(work, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
 
 type Note = Pick<NoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
 

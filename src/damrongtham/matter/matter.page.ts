@@ -13,7 +13,8 @@ export const placeOf = ({
 
 type Beside = {
   added: Awaited<ReturnType<Section>>[]
-  notes: NoteTable[]
+  /** `from`: the number of the joined matter that it belongs to. */
+  notes: (NoteTable & {from?: string})[]
   files: ShownFile[]
   noteFiles: Map<string, ShownFile[]>
 }
@@ -43,14 +44,16 @@ export function matterPage({matter, lang, t}: Reading, {added, notes, files, not
     next: ways.filter(({next}) => next),
     otherWays: ways.filter(({next}) => !next),
     sections: {top: panels('top'), main: panels('main'), aside: panels('aside')},
-    notes: notes.map(({id, kind, onDay, words, recordedByName}) => ({
-      kind,
-      what: t(`matter.kind.${kind}`),
-      onDay,
-      words,
-      by: recordedByName,
-      files: noteFiles.get(id) ?? [],
-    })),
+    notes: notes
+      .toSorted((one, other) => (one.id < other.id ? 1 : -1))
+      .map(({id, kind, onDay, words, recordedByName, from}) => ({
+        kind,
+        what: from ? t('matter.addedIn', {number: from}) : t(`matter.kind.${kind}`),
+        onDay,
+        words,
+        by: recordedByName,
+        files: noteFiles.get(id) ?? [],
+      })),
     facts: [
       ...day('receivedOn'),
       ...fact('channel', matter.channel),

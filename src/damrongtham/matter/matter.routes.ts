@@ -7,6 +7,7 @@ import {panelsOf} from '../../platform/panels.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {timelineFor} from '../../platform/trail/index.ts'
 import {showHandedOver} from '../handover/handover.routes.ts'
+import {additionsOfJoined} from '../joining/joining.store.ts'
 import {sections} from '../sections.ts'
 import {matterPage} from './matter.page.ts'
 import {notesOf} from './matter.store.ts'
@@ -32,7 +33,7 @@ async function showMatter(ctx: Ctx, parts: Parts): Promise<void> {
   }
   const allows = (action: string) => can(caller.ability, action, matterSubject, matter)
   const reading = {parts, caller, matter, may: {keep: allows('keep'), settle: allows('settle')}, lang, t}
-  const notes = await notesOf(parts.db, id)
+  const notes = [...(await notesOf(parts.db, id)), ...(await additionsOfJoined(parts.db, caller.ability, id))]
   const noteIds = notes.map((note) => note.id)
   const [added, files, noteFiles, panels, history] = await Promise.all([
     Promise.all(sections.map((section) => section(reading))),

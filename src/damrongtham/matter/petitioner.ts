@@ -4,9 +4,22 @@ import type {Keys} from '../../platform/secrets.ts'
 import {dialled} from '../../platform/thai/phone.ts'
 import {bareName} from '../../platform/thai/same-name.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
-import type {PetitionerTable} from './tables.ts'
+import type {MatterTable, PetitionerTable} from './tables.ts'
 
 export type Identity = Record<'name' | 'address' | 'phone' | 'email', string | null>
+
+/** Of the files on the sealed side, by the id of their matter. No page lists them but that of a reveal. */
+export const petitionerSubject = 'Petitioner'
+
+/** Whether he must stay unknown to those who read the matter. */
+export const isUnknown = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
+  petitionerKind === 'secret' || petitionerKind === 'unnamed'
+
+/** The same name, and no other telephone. Two who gave no name are two people. */
+export const isSamePerson = (one: PetitionerTable, other: PetitionerTable): boolean =>
+  one.nameIndex !== null &&
+  one.nameIndex === other.nameIndex &&
+  (one.phoneIndex === null || other.phoneIndex === null || one.phoneIndex === other.phoneIndex)
 
 const purposeOf = (matterId: string) => `petitioner ${matterId}`
 

@@ -9,7 +9,7 @@ import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {sendWorkbook} from '../../platform/http/send-workbook.ts'
-import {idPattern} from '../../platform/ids.ts'
+import {idPattern, idsOf} from '../../platform/ids.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {conflict, invalidField, notFound} from '../../platform/refusal.ts'
 import {readSetting} from '../../platform/settings/index.ts'
@@ -21,6 +21,9 @@ import {inWork} from '../../platform/work.ts'
 import {centreTabs} from '../desk/tabs.ts'
 import {matterAddress, matterCrumbs} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
+import {isUnknown} from '../matter/petitioner.ts'
+import {withoutUnknown} from '../petitioner/naming.ts'
+import {petitionersOf} from '../petitioner/petitioner.store.ts'
 import {chooseColumns, keepNumbers} from './outside.actions.ts'
 import {cellsOf, numberField, outsideCrumbs, pageSize, waitingPage} from './outside.page.ts'
 import {countWaiting, headingsIn, layoutOf, listWaiting, numberIn} from './outside.store.ts'
@@ -175,7 +178,13 @@ async function sendWaiting(ctx: Ctx, parts: Parts): Promise<void> {
   const columns = sheetFields.filter((field) => headings[field])
   async function* rows(after: string | null = null): AsyncGenerator<WrittenCell[]> {
     const some = await listWaiting(parts.db, caller.ability, outside, after, mostRows)
-    yield* some.map((row) => cellsOf(row, t)).map((cells) => columns.map((field) => cells[field]))
+    const unknown = await petitionersOf(parts.db, parts.keys, idsOf(some.filter(isUnknown)))
+    const byMatter = Map.groupBy(unknown, ({matterId}) => matterId)
+    for (const row of some) {
+      const hide = (text: string) => withoutUnknown(text, byMatter.get(row.id) ?? [])
+      const cells = cellsOf({...row, title: hide(row.title), what: hide(row.what), spot: row.spot && hide(row.spot)}, t)
+      yield columns.map((field) => cells[field])
+    }
     if (some.length === mostRows) yield* rows(some.at(-1)?.id)
   }
   const {unitId, systemName} = outside

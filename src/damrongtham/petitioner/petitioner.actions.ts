@@ -1,6 +1,7 @@
 import {z} from 'zod'
 import {can} from '../../platform/access/ability.ts'
 import {newReceiptCode, receiptHash} from '../../platform/door/receipt-code.ts'
+import {filesOfRecord} from '../../platform/files/index.ts'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import type {State} from '../../platform/http/context.ts'
 import {choices, requiredText} from '../../platform/http/fields.ts'
@@ -11,7 +12,8 @@ import type {Work} from '../../platform/work.ts'
 import {petitionerFrom, petitionerInput, petitionerProblems} from '../entry/entry.ts'
 import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {type Identity, identityOf, sealedIdentity} from '../matter/petitioner.ts'
+import {type Identity, identityOf, isUnknown, petitionerSubject, sealedIdentity} from '../matter/petitioner.ts'
+import {hideFromAgencies, sealStoredFiles} from './secrecy.actions.ts'
 
 type Body = State['body']
 
@@ -19,14 +21,21 @@ export const identityParts = ['name', 'phone', 'address', 'email'] as const
 
 const reasonInput = z.object({reason: requiredText(500)})
 
-/** @throws Refusal forbidden; invalid; conflict: nothing is known of him */
-export async function revealPetitioner(work: Work, keys: Keys, id: string, body: Body): Promise<Identity> {
+/** After a reveal the copy of a letter can be printed, and sealed files fetched, for so long. */
+export const revealMinutes = 15
+
+export const revealedSince = (now: string): string => new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()
+
+/** The head also gets the sealed files. @throws Refusal forbidden; invalid; conflict: nothing is known of him */
+export async function revealPetitioner(work: Work, keys: Keys, id: string, body: Body) {
   const matter = await matters.held(work, id, 'keep', null)
   const {reason} = readForm(reasonInput, body)
   const identity = identityOf(keys, await petitionerOf(work.db, id))
-  if (!identity) throw conflict('desk.problem.nobody')
+  const opensFiles = can(work.ability, 'settle', matterSubject, matter)
+  const files = opensFiles ? await filesOfRecord(work.db, petitionerSubject, id) : []
+  if (!identity && files.length === 0) throw conflict('desk.problem.nobody')
   matters.tell(work, matter, 'revealed', {reason})
-  return identity
+  return {identity, hasFiles: files.length > 0}
 }
 
 /** The old code ends. Who left nothing by which to know him cannot show that the matter is his. */
@@ -64,4 +73,7 @@ export async function correctPetitioner(work: Work, keys: Keys, id: string, body
   // what a lost key has sealed stays until something is typed in its place
   if (identity || was) await petitioners.update(work, row, identity ? sealedIdentity(keys, id, identity) : none)
   await matters.change(work, matter, columns, 'petitioner-corrected', {reason: given.reason})
+  if (!isUnknown(columns)) return
+  await sealStoredFiles(work, keys, matter)
+  await hideFromAgencies(work, keys, matter)
 }

@@ -1,16 +1,27 @@
+import {fileById, filesFor, sendFile} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
+import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {inWork} from '../../platform/work.ts'
 import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
 import {petitionerFields} from '../entry/entry.ts'
 import {showReceipt} from '../entry/receipt.page.ts'
+import {matters} from '../matter/matter.store.ts'
 import {matterAddress, matterCrumbs} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
-import type {Identity} from '../matter/petitioner.ts'
+import {petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {correctPetitioner, identityParts, replaceCode, revealPetitioner} from './petitioner.actions.ts'
+import {hasRevealed} from '../telling/telling.store.ts'
+import {
+  correctPetitioner,
+  identityParts,
+  replaceCode,
+  revealedSince,
+  revealMinutes,
+  revealPetitioner,
+} from './petitioner.actions.ts'
 
 export function petitionerRoutes(router: Routes, parts: Parts): void {
   /** A form with a reason, whose answer is shown once: sent again, it leads to the matter. */
@@ -36,6 +47,7 @@ export function petitionerRoutes(router: Routes, parts: Parts): void {
     })
   }
   shownOnce('reveal', revealPetitioner, showIdentity)
+  router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx as Ctx, parts))
   shownOnce('code', replaceCode, showReceipt)
   formRoute(router, {
     path: below(':id', 'contact'),
@@ -47,19 +59,42 @@ export function petitionerRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-function showIdentity(ctx: Ctx, parts: Parts, matter: MatterTable, identity: Identity): void {
+async function sendSealed(ctx: Ctx, parts: Parts): Promise<void> {
+  const matter = await openMatter(ctx, parts, 'settle')
+  const file = await fileById(parts.db, String(ctx.params.file))
+  if (file?.subject !== petitionerSubject || file.subjectId !== matter.id) throw notFound()
+  const {caller} = ctx.state
+  if (!(await hasRevealed(parts.db, matter.id, caller.actor.accountId, revealedSince(parts.clock.now()))))
+    throw forbidden('desk.sealed.closed')
+  await inWork(parts, caller, async (work) => matters.tell(work, matter, 'sealed-file-read'))
+  await sendFile(ctx, parts, file, true)
+}
+
+type Revealed = Awaited<ReturnType<typeof revealPetitioner>>
+
+async function showIdentity(
+  ctx: Ctx,
+  parts: Parts,
+  matter: MatterTable,
+  {identity, hasFiles}: Revealed,
+): Promise<void> {
   const t = wordsFor(ctx)
+  const files = hasFiles ? await filesFor(parts, petitionerSubject, matter.id, t) : []
   const title = t('matter.field.petitionerKind')
   show(ctx, parts, 'damrongtham/desk/identity', {
     title,
     crumbs: [...matterCrumbs(matter, t), {label: title, href: null}],
     secret: matter.petitionerKind === 'secret',
-    facts: identityParts.map((part) => ({
-      label: t(`desk.field.${part}`),
-      value: identity[part],
-      href: null,
-      note: null,
-    })),
+    facts:
+      identity &&
+      identityParts.map((part) => ({
+        label: t(`desk.field.${part}`),
+        value: identity[part],
+        href: null,
+        note: null,
+      })),
+    files: files.map((file) => ({...file, href: below(matter.id, `reveal/files/${file.id}`)})),
+    minutes: revealMinutes,
     back: matterAddress(matter.id),
   })
 }

@@ -3,16 +3,17 @@ import type {z} from 'zod'
 import {provinceUnit} from '../../compliance/index.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {receivedNow} from '../../platform/door/office-hours.ts'
-import type {Upload} from '../../platform/http/context.ts'
+import type {CleanedUpload} from '../../platform/files/clean/index.ts'
 import {conflict, notFound} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays} from '../../platform/thai/day.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
-import {addNote, beginMatter} from '../matter/matter.actions.ts'
+import {takesOthers} from '../joining/joining.actions.ts'
+import {addNote, beginMatter, sealUnclean} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
-import {indexesOf} from '../matter/petitioner.ts'
+import {indexesOf, isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {writeHelped} from '../telling/telling.actions.ts'
 import {thai} from '../telling/telling.ts'
@@ -37,7 +38,7 @@ export async function sendMatter(work: Work, parts: Parts, told: Told): Promise<
     (other) => other.id !== matter.id && !differs(other, same),
   )
   const first = earlier && (await matters.locked(work, earlier.id, null))
-  if (first && isOpen(first))
+  if (first && (await takesOthers(work.db, first)))
     await matters.change(work, matter, {state: 'joined', joinedToId: first.id, toldOn: first.toldOn}, 'sent-again')
   return {code}
 }
@@ -53,28 +54,23 @@ export async function mattersOnWay(db: Reader, own: MatterTable): Promise<Matter
   return way
 }
 
-/** The matter in which his own is dealt with now, locked. */
-async function current(work: Work, id: string): Promise<MatterTable> {
-  const way = await mattersOnWay(work.db, await matterById(work.db, id))
-  return matters.locked(work, way.at(-1)?.id ?? id, null)
-}
-
-/** @throws Refusal conflict: it has ended, or is no longer the centre's */
+/** It is stored with his own matter, also while that is joined. @throws Refusal conflict: it has ended, or is HR's */
 export async function addToMatter(
   work: Work,
   parts: Parts,
   id: string,
   words: string,
-  uploads: readonly Upload[] = [],
+  files: readonly CleanedUpload[] = [],
 ) {
-  const matter = await current(work, id)
-  if (!isOpen(matter)) throw conflict('tell.problem.ended')
+  const matter = await matters.locked(work, id, null)
+  if (!isOpen((await mattersOnWay(work.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
+  const uploads = isUnknown(matter) ? await sealUnclean(work, parts.keys, id, files) : files
   await addNote(work, parts, matter, {kind: 'added', words, uploads, onDay: await receivedNow(work.db, parts.clock)})
 }
 
 /** Unless all is well, his answer waits for the centre as anything else that he adds. @throws Refusal conflict */
 export async function answer(work: Work, parts: Parts, id: string, {helped, comment}: z.output<typeof answerInput>) {
-  const matter = await current(work, id)
+  const matter = await matters.locked(work, id, null)
   await writeHelped(work, matter, helped)
   if (helped === 'yes' && comment === null) return
   const words = [thai(`matter.helped.${helped}`), comment].filter(Boolean).join('\n')

@@ -7,6 +7,7 @@ import {
   filesField,
   type Sender,
   type Sent,
+  showsWriterField,
   strangersForm,
 } from '../../platform/door/door.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
@@ -18,7 +19,10 @@ import type {Parts} from '../../platform/slice.ts'
 import {addDays} from '../../platform/thai/day.ts'
 import {listsOn} from '../lists.ts'
 import {isOpen} from '../matter/matter.ts'
+import {isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {wordsForEach} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {worded} from '../telling/telling.form.ts'
 import {closingWords} from '../telling/telling.page.ts'
 import {notesOfKind, resultOf} from '../telling/telling.store.ts'
@@ -41,21 +45,21 @@ export async function tellPage(parts: Parts, ticket: string, given: Given, t: Tr
   }
 }
 
-async function standing(parts: Parts, way: MatterTable[]) {
+/** State and agency are those of the matter that leads; what he was told and asked stands in his own. */
+async function standing(parts: Parts, own: MatterTable, now: MatterTable) {
   const {db} = parts
-  const now = way.at(-1) as MatterTable
-  const isUntold = isOpen(now) && way.every(({toldOn}) => toldOn === null) && now.replyWay !== 'none'
-  const ids = way.map(({id}) => id)
-  const [told, closing, result, days, names] = await Promise.all([
-    notesOfKind(db, ids, ['told']),
+  const isUntold = isOpen(now) && own.toldOn === null && own.replyWay !== 'none'
+  const [told, closedWith, result, days, names] = await Promise.all([
+    notesOfKind(db, [own.id], ['told']),
     closingWords(parts, now),
-    resultOf(db, now.id),
-    isUntold ? numberInForce(parts, db, tellingRule, now.receivedOn) : null,
+    resultOf(db, own.id),
+    isUntold ? numberInForce(parts, db, tellingRule, own.receivedOn) : null,
     now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(parts, db, now.agencyId) : null,
   ])
+  const closing = closedWith && wordsForEach(closedWith, await petitionersWith(db, parts.keys, now))(own.id)
   return {
     agency: names?.unit ?? null,
-    dueOn: days === null ? null : addDays(now.receivedOn, days),
+    dueOn: days === null ? null : addDays(own.receivedOn, days),
     closedOn: now.closedOn,
     told: told.map(({onDay, words}) => ({onDay, words})),
     closing: told.some(({words}) => words === closing) ? null : closing,
@@ -70,7 +74,7 @@ export async function progressPage(parts: Parts, following: Following<MatterTabl
   const way = await mattersOnWay(parts.db, sender)
   const now = way.at(-1) as MatterTable
   const isHandedOver = now.state === 'handed-over'
-  const {isAsked, ...stands} = isHandedOver ? nothing : await standing(parts, way)
+  const {isAsked, ...stands} = isHandedOver ? nothing : await standing(parts, sender, now)
   const progress = now.state === 'closed' && now.outcome ? now.outcome : now.state
   const words: FieldDefinition[] = [{name: 'words', kind: 'textarea', label: 'tell.field.words', max: longest}]
   const helped: FieldDefinition[] = [
@@ -96,6 +100,7 @@ export async function progressPage(parts: Parts, following: Following<MatterTabl
     refused: refusedNotice(sent.given, t),
     helped: form('helped', helped, isAsked),
     words: form('words', words, isOpen(now)),
-    files: form('files', [filesField(megabytes)], isOpen(now)),
+    files: form('files', [filesField(megabytes), ...(isUnknown(sender) ? [showsWriterField] : [])], isOpen(now)),
+    sealsFiles: isUnknown(sender),
   }
 }

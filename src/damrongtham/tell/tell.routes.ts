@@ -1,8 +1,10 @@
 import {doorRoutes} from '../../platform/door/door.routes.ts'
+import {secretFiles} from '../../platform/door/door.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {listsOn} from '../lists.ts'
+import {isUnknown} from '../matter/petitioner.ts'
 import {publicManualRoutes} from '../permission/manual.routes.ts'
 import {thai} from '../telling/telling.ts'
 import {addToMatter, answer, sendMatter} from './tell.actions.ts'
@@ -39,12 +41,12 @@ export function tellRoutes(router: Routes, parts: Parts): void {
         return {keep: (work) => answer(work, parts, id, given), said: {key: 'tell.thanks'}}
       },
     },
-    files(_, {id}, files) {
-      const values = {count: files.length}
-      return {
-        keep: (work) => addToMatter(work, parts, id, thai('tell.sentFiles', values), files),
-        said: {key: 'door.said.files', values},
-      }
+    files({state}, sender, sent) {
+      const values = {count: sent.length}
+      const {files, said} = isUnknown(sender)
+        ? secretFiles(state.body, sent)
+        : {files: sent, said: {key: 'door.said.files', values}}
+      return {keep: (work) => addToMatter(work, parts, sender.id, thai('tell.sentFiles', values), files), said}
     },
   })
 }

@@ -5,13 +5,14 @@ import type {Work} from '../../platform/work.ts'
 import {drops} from '../consumer/consumer.ts'
 import {disputeAwaits} from '../consumer/under-way.ts'
 import {takeFromCommittees} from '../field/taking-back.ts'
+import {passLeadOn} from '../joining/withdrawal.actions.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject, type Outcome} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {problemIf, wasTold, waysTo, writeTelling} from './telling.actions.ts'
-import {resultOf, tellings} from './telling.store.ts'
-import {closedBy, type closingInput, endsOf, type reopeningInput, thai, type Way} from './telling.ts'
+import {lapseResultsOf, problemIf, wasTold, waysTo, wordsTo, writeTelling} from './telling.actions.ts'
+import {resultOf} from './telling.store.ts'
+import {closedBy, type closingInput, endsOf, type reopeningInput, thai, type Way, whyOnlyWithdrawn} from './telling.ts'
 
 export type Ending = {outcome: Outcome; words: string | null; elsewhere: string | null}
 
@@ -33,7 +34,9 @@ export async function closeMatter(work: Work, parts: Parts, id: string, given: z
   work.require(closedBy(matter), matterSubject, matter)
   const ends = endsOf(matter)
   if (!ends.includes(given.outcome))
-    throw conflict(`closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : 'sent'}`)
+    throw conflict(
+      `closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : whyOnlyWithdrawn(matter)}`,
+    )
   const isMediated = ['invitation', 'record', 'agreement'].includes((await disputeAwaits(work.db, id)) ?? '')
   const problems = [
     // the sub-committee is owed what mediation did not settle
@@ -49,23 +52,24 @@ export async function closeMatter(work: Work, parts: Parts, id: string, given: z
 export async function end(work: Work, parts: Parts, matter: MatterTable, ending: Ending, way: Way | null) {
   const {outcome, elsewhere} = ending
   const words = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
-  await matters.change(work, matter, {state: 'closed', outcome, closedOn: work.today}, 'closed')
+  const own = await wordsTo(work, parts, matter, words)
+  if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(work, parts.keys, matter)
+  await matters.change(work, matter, {state: 'closed', outcome, closedOn: work.today, joinedToId: null}, 'closed')
   if (drops.includes(outcome)) await takeFromCommittees(work, matter.id)
   if (words === '') return
   const result = await resultOf(work.db, matter.id)
-  if (result && (await wasTold(work.db, matter.id, words))) return
+  if (result && (await wasTold(work.db, matter.id, own))) return
   const isNews = !needsNoWords(outcome, result !== undefined)
-  if (result && isNews) await tellings.update(work, result, {stands: 0})
+  if (result && isNews) await lapseResultsOf(work, matter.id)
   if (way && isNews) await writeTelling(work, parts, matter, {what: 'result', way, onDay: work.today, words})
-  else await addNote(work, parts, matter, {kind: 'closed', words})
+  else await addNote(work, parts, matter, {kind: 'closed', words: own})
 }
 
 /** @throws Refusal not-found; forbidden; conflict */
 export async function reopenMatter(work: Work, parts: Parts, id: string, given: z.output<typeof reopeningInput>) {
   const matter = await matters.held(work, id, 'settle', given.version)
   if (matter.state !== 'closed') throw conflict('reopening.problem.open')
-  const result = await resultOf(work.db, id)
-  if (result) await tellings.update(work, result, {stands: 0})
+  await lapseResultsOf(work, id)
   await addNote(work, parts, matter, {kind: 'reopened', words: given.words})
   await matters.change(work, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
 }

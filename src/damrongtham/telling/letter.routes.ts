@@ -11,14 +11,11 @@ import {reasonField} from '../desk/matter-form.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {openMatter} from '../matter/opened.ts'
 import {identityOf} from '../matter/petitioner.ts'
-import {revealPetitioner} from '../petitioner/petitioner.actions.ts'
+import {revealedSince, revealPetitioner} from '../petitioner/petitioner.actions.ts'
 import {letterModel, tellingLetter} from './letter.ts'
 import {placeAt} from './telling.form.ts'
 import {hasRevealed, tellingForLetter} from './telling.store.ts'
 import {copyAddress, letterAddress} from './telling.ts'
-
-/** After a reveal the copy can be printed for so long. */
-const openMs = 15 * 60_000
 
 export function letterRoutes(router: Routes, parts: Parts): void {
   router.get(letterAddress(':id', ':telling'), async (context) => {
@@ -49,7 +46,7 @@ async function letterAt(ctx: Ctx, parts: Parts, action: string) {
 async function showCopy(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const {db, keys, clock} = parts
   const [{matter, id}, t] = [await letterAt(ctx, parts, 'keep'), wordsFor(ctx)]
-  const since = new Date(Date.parse(clock.now()) - openMs).toISOString()
+  const since = revealedSince(clock.now())
   const isRevealed = !given.values && (await hasRevealed(db, matter.id, ctx.state.caller.actor.accountId, since))
   const identity = isRevealed ? identityOf(keys, await petitionerOf(db, matter.id)) : null
   const model = identity && (await letterModel(parts, db, id))

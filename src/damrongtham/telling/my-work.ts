@@ -5,7 +5,7 @@ import type {Parts, Task} from '../../platform/slice.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import type {Caller} from '../../platform/work.ts'
 import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
-import {unanswered, waitingMatters} from './telling.store.ts'
+import {unanswered, untoldJoined, waitingMatters} from './telling.store.ts'
 import {closedBy, tellingRule} from './telling.ts'
 
 /** The others are in the list of matters. */
@@ -25,16 +25,17 @@ const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day; cameOn?: Day}
 export async function tellingTasks(parts: Parts, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'keep', matterSubject)) return []
   const {db, clock} = parts
-  const [inForce, waiting, recent] = await Promise.all([
+  const [inForce, waiting, joined, recent] = await Promise.all([
     numbersInForce(parts, db),
     waitingMatters(db, ability, most),
+    untoldJoined(db, ability, most),
     unanswered(db, ability, addDays(clock.today(), -recentDays), most),
   ])
   const daysOf = ({toldOn, replyWay, receivedOn}: Waiting, cameOn: Day) =>
     toldOn === null && replyWay !== 'none'
       ? {dueOn: addDays(receivedOn, inForce(tellingRule, receivedOn) ?? 0)}
       : {cameOn}
-  const tasks = waiting.flatMap((matter): Task[] => {
+  const tasks = [...waiting, ...joined].flatMap((matter): Task[] => {
     const {state, receivedOn, replyWay, toldOn} = matter
     if (state === 'new') return [taskOf(matter, 'sort', daysOf(matter, receivedOn))]
     if (replyWay !== 'none' && (state === 'checked' ? !matter.hasResult : toldOn === null))

@@ -42,7 +42,7 @@ export async function usualWords(parts: Parts, matter: MatterTable): Promise<str
   if (state === 'closed') return (await closingWords(parts, matter)) ?? ''
   if (state === 'checked') return checkedAnswers(parts.db, matter.id)
   const agency = state === 'sent' && agencyId ? (await officeNames(parts, parts.db, agencyId)).unit : ''
-  return thai(`telling.usual.${state === 'new' ? 'ours' : state}`, {agency})
+  return thai(`telling.usual.${state === 'new' || state === 'joined' ? 'ours' : state}`, {agency})
 }
 
 export const tellingSection: Section = async ({parts, matter, may, t}) => {

@@ -20,7 +20,7 @@ import {letterRoutes} from './letter.routes.ts'
 import {note, noteHelped, tell, waysTo} from './telling.actions.ts'
 import {elsewhereField, placeAt, wayOptions, worded, wordsField} from './telling.form.ts'
 import {usualWords} from './telling.page.ts'
-import {resultOf} from './telling.store.ts'
+import {joinedTo, resultOf} from './telling.store.ts'
 import {
   closedBy,
   closingInput,
@@ -31,6 +31,7 @@ import {
   reopeningInput,
   tellable,
   tellingInput,
+  whyOnlyWithdrawn,
 } from './telling.ts'
 
 type Asked = {fields: FieldDefinition[]; values?: Record<string, string>}
@@ -106,6 +107,14 @@ async function tellingFields(parts: Parts, matter: MatterTable, t: Translate): P
   const whats = tellable(matter, (await resultOf(parts.db, matter.id)) !== undefined)
   if (whats.length === 0) return null
   const ways = await waysTo(parts, parts.db, matter)
+  const hasJoined = (await joinedTo(parts.db, matter.id)).length > 0
+  const alone = {
+    name: 'alone',
+    kind: 'checkbox',
+    label: 'telling.alone',
+    help: 'telling.aloneHelp',
+    optional: true,
+  } as const
   const isFixed = matter.state === 'answered'
   const [words, what] = [await usualWords(parts, matter), matter.state === 'ours' ? whats[0] : whats.at(-1)]
   const told = worded('matter.told', whats, t).map((option) => (isFixed ? {...option, help: words} : option))
@@ -114,6 +123,7 @@ async function tellingFields(parts: Parts, matter: MatterTable, t: Translate): P
     fields: [
       {name: 'what', kind: 'radios', label: 'matter.field.told', options: told},
       ...(isFixed ? [] : [wordsField('telling', {max: 10_000})]),
+      ...(hasJoined && whats.includes('progress') ? [alone] : []),
       {name: 'way', kind: 'radios', label: 'matter.field.replyWay', options: wayOptions(matter, ways, t)},
       {name: 'onDay', kind: 'date', label: 'telling.onDay'},
       ...(ways.includes('letter') ? [{...letter, max: 120, optional: true}] : []),
@@ -134,7 +144,7 @@ function closingFields(matter: MatterTable, t: Translate): Asked | null {
         kind: 'radios',
         label: 'matter.field.outcome',
         options,
-        ...(isSent && {help: 'closing.problem.sent'}),
+        ...(isSent && {help: `closing.problem.${whyOnlyWithdrawn(matter)}`}),
       },
       wordsField('closing', {optional: true}),
       ...(isSent ? [] : [elsewhereField]),

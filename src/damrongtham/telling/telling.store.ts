@@ -25,6 +25,12 @@ export const tellingsOf = (db: Reader, matterIds: string[]) =>
 export const resultOf = (db: Reader, matterId: string) =>
   db.selectFrom('telling').selectAll().where('matterId', '=', matterId).where('stands', '=', 1).executeTakeFirst()
 
+/** The standing results of a matter and of those joined to it. */
+export async function resultsWith(db: Reader, matterId: string) {
+  const ids = [matterId, ...(await joinedTo(db, matterId)).map(({id}) => id)]
+  return (await tellingsOf(db, ids)).filter(({stands}) => stands === 1)
+}
+
 /** Results of matters that have gone to an agency since. */
 export const overtakenResults = (db: Reader, matterIds: string[]) =>
   db
@@ -92,6 +98,25 @@ export const waitingMatters = (db: Reader, ability: Ability, most: number) =>
         where('toldOn', 'is', null).and('replyWay', '!=', 'none'),
         where('state', '=', 'ours').and(hasResult(where)),
       ]),
+    )
+    .orderBy('receivedOn')
+    .limit(most)
+    .execute()
+
+/** Joined matters whose petitioner has heard nothing, where the leading one owes no word that would reach him too. */
+export const untoldJoined = (db: Reader, ability: Ability, most: number) =>
+  kept(db, ability)
+    .where('state', '=', 'joined')
+    .where('toldOn', 'is', null)
+    .where('replyWay', '!=', 'none')
+    .where(({exists, selectFrom}) =>
+      exists(
+        selectFrom('matter as leading')
+          .select('leading.id')
+          .whereRef('leading.id', '=', 'matter.joinedToId')
+          .where('leading.state', 'in', openStates)
+          .where((where) => where('leading.toldOn', 'is not', null).or('leading.replyWay', '=', 'none')),
+      ),
     )
     .orderBy('receivedOn')
     .limit(most)

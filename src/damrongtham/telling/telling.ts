@@ -1,6 +1,6 @@
 // A telling: the petitioner hears how far his matter is, or its result. Its words are a note of the matter.
 import {z} from 'zod'
-import {choice, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
+import {choice, flag, optionalText, requiredText, thaiDate} from '../../platform/http/fields.ts'
 import {type Translate, translator} from '../../platform/messages/index.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {matterAddress, type Outcome, outcomes} from '../matter/matter.ts'
@@ -45,17 +45,19 @@ export const letterAddress = (matterId: string, id: string): string => `${matter
 
 /** What may be told now. The result of a matter that an agency has is not known before its answer was checked. */
 export function tellable({state}: Pick<MatterTable, 'state'>, hasResult: boolean): TellingTable['what'][] {
-  if (state === 'joined' || state === 'handed-over') return []
+  if (state === 'handed-over') return []
   if (state === 'closed') return hasResult ? [] : ['result']
   return (state === 'ours' || state === 'checked') && !hasResult ? ['progress', 'result'] : ['progress']
 }
 
 /** How it may end now. */
 export function endsOf({state}: Pick<MatterTable, 'state'>): readonly Outcome[] {
-  if (state === 'sent' || state === 'answered') return ['withdrawn']
+  if (state === 'sent' || state === 'answered' || state === 'joined') return ['withdrawn']
   if (state === 'new') return ['withdrawn', 'in-court', 'rejected']
   return state === 'ours' || state === 'checked' ? outcomes : []
 }
+
+export const whyOnlyWithdrawn = ({state}: Pick<MatterTable, 'state'>) => (state === 'joined' ? 'joined' : 'sent')
 
 /** The action that closes it. */
 export const closedBy = ({nature}: Pick<MatterTable, 'nature'>) =>
@@ -69,6 +71,8 @@ export const tellingInput = z.object({
   onDay: thaiDate(),
   letter: optionalText(120),
   words: optionalText(longest + 2000),
+  /** It is not for those whose matters are joined to his. */
+  alone: flag().optional(),
   version,
 })
 

@@ -31,6 +31,7 @@ export type Handed = {
   receiptHash: string
   /** One at a time, since there may be many. */
   files: AsyncIterable<Upload>
+  sealedFiles: AsyncIterable<Upload>
 }
 
 export type Handing = {
@@ -78,8 +79,11 @@ export async function takeFromCentre(work: Work, parts: Parts, handing: Handing)
     complainantIds.push(id)
     const again = matter.what === first.what ? [] : [`${matter.title}\n${matter.what}`]
     for (const words of [...again, ...matter.added]) await write({kind: 'added', details: {}, words: without(words)})
-    for (const words of matter.noted) await write({kind: 'note', details: {}, words: without(words)})
+    // what was told to all stands in each of the joined matters
+    for (const words of matter.noted.filter((each) => matter === first || !first.noted.includes(each)))
+      await write({kind: 'note', details: {}, words: without(words)})
     await takeFiles(work, parts, {docketId: docket.id, unitId, complainantId: id}, matter.files)
+    for await (const file of matter.sealedFiles) await sealUnclean(work, parts.keys, id, [{...file, isClean: false}])
   }
   return {docketId: docket.id, complainantIds}
 }
