@@ -1,7 +1,9 @@
 import type {JobRunner} from '../platform/jobs/index.ts'
 import {renewKeys} from '../platform/renew-keys.ts'
+import {inWork} from '../platform/work.ts'
 import {derivedOf, type OfficialRow} from './official/official-row.ts'
 import {overwriteRows} from './official/official-write.store.ts'
+import {linkHolders, numbersWithCommas} from './position/position.store.ts'
 import {derivedOf as keysOfPosition} from './position/position.ts'
 import type {OfficialTable} from './tables.ts'
 
@@ -14,5 +16,18 @@ const keysOfOfficial = (row: OfficialTable) => ({
 export const renewPersonnelKeys: JobRunner = async (parts, run) => {
   const officials = await renewKeys(parts, run, 'official', keysOfOfficial, overwriteRows)
   const positions = await renewKeys(parts, run, 'position', keysOfPosition)
+  const numbers = await numbersWithCommas(parts.db)
+  // earlier versions took 9,001 for another number than 9001, and left its holder without his post
+  if (numbers.length > 0 && !run.signal.aborted)
+    await inWork(parts, run.caller, async (work) => {
+      await linkHolders(work.db, numbers)
+      work.record({
+        type: 'jobs.keys.renewed',
+        subject: 'Job',
+        subjectId: run.id,
+        unitId: null,
+        after: {rows: numbers.length},
+      })
+    })
   return run.signal.aborted ? null : {rows: officials + positions}
 }

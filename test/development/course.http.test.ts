@@ -93,6 +93,12 @@ test('a course that is still to come has no results, and a cancelled one frees i
   t.is((await hr.post(`${address}/participants`, {names: 'วีระ ขยันยิ่ง'})).status, 409)
 })
 
+test('the number of a post names its holder in any writing', async (t) => {
+  const {parts, address, hr, official} = await planned(t)
+  await parts.db.updateTable('official').set({positionNumber: '9001'}).where('id', '=', official.id).execute()
+  t.is((await hr.post(`${address}/participants`, {names: 'วีระ ขยันยิ่ง (9,001)'})).status, 303)
+})
+
 test('a closed year takes no course, name or budget, but its results can still be put right', async (t) => {
   const {parts, id, address, hr, official, file, fields} = await planned(t)
   await send(t, hr, `${address}/participants`, {names: 'วีระ ขยันยิ่ง'})

@@ -1,8 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {importOfficials} from '../../src/personnel/index.ts'
 import {createPosition} from '../../src/personnel/position/position.actions.ts'
+import {grouped, plainNumber} from '../../src/platform/thai/digits.ts'
 import {inWork} from '../../src/platform/work.ts'
 import {serve, testParts} from '../support/app.ts'
+import {filledForm} from '../support/official-form.ts'
 import {officialIn} from '../support/officials.ts'
 import {person as account} from '../support/people.ts'
 import {allFields, fileOf, type Person, person} from '../support/personnel-file.ts'
@@ -24,6 +26,8 @@ async function register(t: ExecutionContext) {
   const head = (unit: string) => account(parts, {roles: ['hr-head'], unitId: named(unit).id})
   const {caller, cookie} = await head('จังหวัดมุกดาหาร')
   return {
+    parts,
+    unitId: named(office).id,
     head,
     bring: (name: string) => importOfficials(parts, caller, formFile(name), {alone: true}),
     client: async () => (await serve(t, parts)).as(cookie),
@@ -112,4 +116,22 @@ test('the file of an official tells of a shared post only within his department'
   t.is(await page(), alone)
   await official(office, '007')
   t.not(await page(), alone)
+})
+
+test('post number 9,001 is 9001 in workbooks, forms and searches', async (t) => {
+  const {post, warnings, links, client, parts, unitId} = await register(t)
+  const id = await post(office, '9001')
+  t.is(await warnings([row(1, office, '9,001')]), '')
+  t.deepEqual(await links(), [id])
+  const hr = await client()
+  t.is((await hr.post('/personnel/officials', filledForm(2, unitId, {positionNumber: '๙,๐๐๒'}))).status, 303)
+  const rows = await parts.db.selectFrom('official').select('positionNumber').orderBy('id').execute()
+  t.deepEqual(rows, [{positionNumber: '9001'}, {positionNumber: '9002'}])
+  for (const list of ['officials', 'positions'])
+    t.is((await hr.getJson(`/personnel/${list}?q=9,001`)).json().items.length, 1, list)
+})
+
+test('only commas between thousands are dropped from a number', (t) => {
+  for (let number = 7; number < 1e9; number = number * 3 + 1) t.is(plainNumber(`${grouped(number)}.00`), String(number))
+  for (const other of ['12,13', '9,0011', '1234,567', '0,001', 'ก 9,001']) t.is(plainNumber(other), other)
 })

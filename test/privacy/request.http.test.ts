@@ -140,6 +140,8 @@ test('for an official who wrote a letter the head of HR takes the copy, as far a
   t.deepEqual(await looks.execute(), [{subjectId: he.officialId}])
   await colleague('จำเลย สมมุติ')
   t.deepEqual(refusedAt(await guardian.postJson(`${requestsAt}/new`, his)), ['postNumber'])
+  await parts.db.updateTable('official').set({positionNumber: '9,001'}).where('id', '=', he.officialId).execute()
+  t.is((await guardian.postJson(`${requestsAt}/new`, {...his, postNumber: '9001'})).status, 201)
 })
 
 test('a refusal needs its reason, nobody answers himself, and the year counts corrections of files too', async (t) => {

@@ -1,10 +1,12 @@
 // Names people for a course, and takes a name back.
+
 import {z} from 'zod'
 import {leftService, officialsCalled} from '../../personnel/index.ts'
 import {can, canSome} from '../../platform/access/ability.ts'
 import {choices, optionalText} from '../../platform/http/fields.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {conflict, forbidden, invalidField, notFound} from '../../platform/refusal.ts'
+import {numberKey} from '../../platform/thai/digits.ts'
 import type {Work} from '../../platform/work.ts'
 import type {Body} from '../asked.ts'
 import {officialsOf} from '../names.store.ts'
@@ -34,7 +36,9 @@ async function officialsIn(work: Work, course: Course, list: string): Promise<st
   }
   const found = lines.map(({line, name, post}) => ({
     line,
-    ids: (called.get(name) ?? []).filter((it) => mayName(it.id) && (!post || it.positionNumber === post)),
+    ids: (called.get(name) ?? []).filter(
+      (it) => mayName(it.id) && (!post || numberKey(it.positionNumber ?? '') === numberKey(post)),
+    ),
   }))
   const [unknown = '', several = ''] = [
     found.filter(({ids}) => ids.length === 0),

@@ -1,6 +1,8 @@
 // Makes the row of an official from his values: what is stored encrypted, and what is calculated from the rest.
+
 import {blindIndex, seal, unseal} from '../../platform/encryption.ts'
 import type {Keys} from '../../platform/secrets.ts'
+import {ungrouped} from '../../platform/thai/digits.ts'
 import {nationalIdPurpose as purpose} from '../../platform/thai/national-id.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import {sortKey} from '../../platform/thai/sort-key.ts'
@@ -44,7 +46,7 @@ type Derived = Pick<OfficialTable, 'sortKey' | 'searchText' | 'shelf' | 'retires
 export function derivedOf(official: OfficialValues, formerNames: string | null = null): Derived {
   const {firstName, surname, positionTitle, positionNumber, birthDate} = official
   // the surname on both sides, so that the name is found in either order
-  const sought = searchText(surname, firstName, surname, positionTitle ?? '', positionNumber ?? '')
+  const sought = searchText(surname, firstName, surname, positionTitle ?? '', ungrouped(positionNumber ?? ''))
   // searched texts have no spaces, so what follows one is found only by those who may know former names
   const former = formerNames ? ` ${searchText(formerNames)}` : ''
   const key = sortKey(firstName, surname)

@@ -1,5 +1,5 @@
 // When two postings name the same numbered post.
-import {numberKey, plainNumber, thaiDigits} from '../../platform/thai/digits.ts'
+import {grouped, numberKey, plainNumber, thaiDigits} from '../../platform/thai/digits.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import {positionLevels} from './position-level.ts'
 
@@ -45,7 +45,9 @@ const mostDigits = 8
 export function numberWritings(number: string): string[] {
   const key = numberKey(number)
   const filled = Array.from({length: mostDigits}, (_, at) => key.padStart(at + 1, '0'))
-  const others = /^\d+$/.test(key) ? [...filled, `${key}.0`, `${key}.00`] : [key, key.replace(/(?=\d)/, ' ')]
+  const others = /^\d+$/.test(key)
+    ? [...filled, grouped(Number(key)), `${key}.0`, `${key}.00`]
+    : [key, key.replace(/(?=\d)/, ' ')]
   const arabic = [plainNumber(number), ...others]
   return [...new Set([number, ...arabic, ...arabic.map(thaiDigits)])]
 }

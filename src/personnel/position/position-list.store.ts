@@ -3,6 +3,7 @@ import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Database, Reader} from '../../platform/db/database.ts'
 import {contains} from '../../platform/db/dialect.ts'
+import {ungrouped} from '../../platform/thai/digits.ts'
 import {inThaiOrder} from '../../platform/thai/in-thai-order.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import {leftService} from '../official/official-status.ts'
@@ -39,7 +40,7 @@ function asked(db: Reader, ability: Ability, {filter: {text, ministry, only}, un
   if (state === 'occupied') query = query.where(isHeld)
   if (state === 'vacant' || state === 'frozen')
     query = query.where((where) => where.not(isHeld(where))).where('position.frozen', '=', state === 'frozen' ? 1 : 0)
-  const sought = searchText(text)
+  const sought = searchText(ungrouped(text))
   return sought === '' ? query : query.where(({ref}) => contains(ref('position.searchText'), sought))
 }
 

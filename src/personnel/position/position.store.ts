@@ -99,6 +99,17 @@ export async function linkHolders(db: Writer, numbers: string[]): Promise<void> 
   for (const official of officials) await link(db, official, postOf)
 }
 
+/** The numbers of posts and of officials that were stored with a comma. */
+export async function numbersWithCommas(db: Reader): Promise<string[]> {
+  const posts = await db.selectFrom('position').select('number').where('number', 'like', '%,%').execute()
+  const holders = await db
+    .selectFrom('official')
+    .select('positionNumber as number')
+    .where('positionNumber', 'like', '%,%')
+    .execute()
+  return [...posts, ...holders].flatMap(({number}) => number ?? [])
+}
+
 /** His earlier postings are linked as far as they name the same post. */
 async function link(db: Writer, official: Named & {id: string}, postOf: (one: Named) => string | null): Promise<void> {
   const positionId = postOf(official)

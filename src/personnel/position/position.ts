@@ -12,7 +12,7 @@ import {
 } from '../../platform/http/fields.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
-import {arabicDigits} from '../../platform/thai/digits.ts'
+import {arabicDigits, ungrouped} from '../../platform/thai/digits.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import {sortKey} from '../../platform/thai/sort-key.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
@@ -113,13 +113,13 @@ export const columnsOf = (row: PositionColumns): PositionColumns => ({
 })
 
 export const numberOrder = (number: string): string =>
-  sortKey(arabicDigits(number).replace(/\d+/g, (digits) => digits.padStart(12, '0')))
+  sortKey(arabicDigits(ungrouped(number)).replace(/\d+/g, (digits) => digits.padStart(12, '0')))
 
 /** The sort keys: numbers as people count (2 before 10), titles in the order of a Thai dictionary. */
 export const derivedOf = ({number, title}: Pick<PositionColumns, 'number' | 'title'>) => ({
   numberKey: numberOrder(number),
   sortKey: sortKey(title, number),
-  searchText: searchText(title, number).slice(0, 255),
+  searchText: searchText(title, ungrouped(number)).slice(0, 255),
 })
 
 export type NewPosition = Omit<PositionTable, 'id' | 'version'>

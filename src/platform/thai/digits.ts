@@ -12,8 +12,13 @@ export const arabicDigits = (text: string): string =>
 export const thaiDigits = (text: string): string =>
   text.replace(/[0-9]/g, (digit) => String.fromCharCode(digit.charCodeAt(0) - 0x30 + 0x0e50))
 
-/** A number that is a name, such as that of a post: as typed, in Arabic digits, without a spreadsheet's `.0`. */
-export const plainNumber = (text: string): string => arabicDigits(cleanText(text)).replace(/^(\d+)\.0+$/, '$1')
+/** `9,001` as `9001`. Any other text stays as it is, also a list such as `12,13`. */
+export const ungrouped = (text: string): string =>
+  /^[1-9]\d{0,2}(?:,\d{3})+(?:\.0+)?$/.test(arabicDigits(text)) ? text.replaceAll(',', '') : text
+
+/** A number that is a name, such as that of a post: as typed, in Arabic digits, without a spreadsheet's commas and `.0`. */
+export const plainNumber = (text: string): string =>
+  ungrouped(arabicDigits(cleanText(text))).replace(/^(\d+)\.0+$/, '$1')
 
 /** The form in which such numbers are compared: also without spaces and leading zeros. */
 export const numberKey = (text: string): string =>

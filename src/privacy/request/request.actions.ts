@@ -9,6 +9,7 @@ import {readForm} from '../../platform/http/read-form.ts'
 import {conflict, forbidden} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
+import {numberKey} from '../../platform/thai/digits.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import type {Given} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
@@ -58,7 +59,9 @@ async function officialMeant(work: Work, unitId: string, body: Body) {
   if (given?.from !== 'official') return {officialId: null, problems: []}
   const {applicant, postNumber} = given
   const called = (await officialsCalled(work.db, unitId, [applicant])).get(applicant) ?? []
-  const [one, other] = called.filter(({positionNumber}) => postNumber === null || positionNumber === postNumber)
+  const [one, other] = called.filter(
+    ({positionNumber}) => postNumber === null || numberKey(positionNumber ?? '') === numberKey(postNumber),
+  )
   if (one && !other) return {officialId: one.id, problems: []}
   const problem = one
     ? problemAt('postNumber', 'dataRequest.problem.namesakes')

@@ -1,6 +1,8 @@
 // Decides which officials a list shows: those the reader may see, narrowed by the filter.
+
 import type {Ability} from '../../../platform/access/ability.ts'
 import {branches, branchesOf} from '../../../platform/access/visible.ts'
+import {ungrouped} from '../../../platform/thai/digits.ts'
 import {searchText} from '../../../platform/thai/search-key.ts'
 import {splitTitle} from '../../../platform/thai/title.ts'
 import {subtreeOf} from '../../unit/unit.ts'
@@ -97,7 +99,7 @@ function placeOf(cursor: string): Place | null {
 export type Narrowed = Pick<OfficialListQuestion, 'units' | 'own' | 'only' | 'text' | 'nowOnly'>
 
 /** The text to look for, without the title before a name, because titles are stored separately. */
-const soughtIn = (text: string): string => (text === '' ? '' : searchText(splitTitle(text)?.rest ?? text))
+const soughtIn = (text: string): string => (text === '' ? '' : searchText(splitTitle(text)?.rest ?? ungrouped(text)))
 
 /** The scope narrowed to the filter: a unit with everything that belongs to it, and kinds. */
 export function narrow(scope: Scope, {text, unit, only}: Filter, directory: Directory): Narrowed {
