@@ -48,7 +48,15 @@ export {type Called, officialsCalled, type Relative, relativesOf} from './offici
 export {readableNationalId} from './official/official-row.ts'
 export {leftService} from './official/official-status.ts'
 export {isFoundNow} from './official/search/index.ts'
-export {directingRank, type Leg, legsBetween, type Tenure, tenureOf} from './official/tenure/index.ts'
+export {
+  type Break,
+  countedFrom,
+  directingRank,
+  type Leg,
+  legsBetween,
+  type Tenure,
+  tenureOf,
+} from './official/tenure/index.ts'
 export type {Discipline, DisciplinePlan} from './order/discipline/index.ts'
 export {draftToCite} from './order/draft/draft.offer.ts'
 export {rulesOfListedPosts} from './order/judged/judged.ts'

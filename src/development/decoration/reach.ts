@@ -1,6 +1,6 @@
 // Which class somebody reaches in a year, or why none, by the table in force.
 import table from '../../../rules/parameters/decorations.json' with {type: 'json'}
-import {type Career, decorationClasses, decorationNames, serviceMedal} from '../../personnel/index.ts'
+import {type Career, countedFrom, decorationClasses, decorationNames, serviceMedal} from '../../personnel/index.ts'
 import type {Message} from '../../platform/refusal.ts'
 import {wordKey} from '../../platform/table/texts.ts'
 import {addDays, addYears, buddhistOffset, type Day, yearOf} from '../../platform/thai/day.ts'
@@ -72,8 +72,16 @@ export const holds = ({decorations}: Career, decoration: string): boolean =>
     decoration === serviceMedal ? usualName(name) === serviceMedal : rankOf(name) >= rankOf(decoration),
   )
 
-/** Years from a first day are full at the end of the day before its anniversary. */
-const fullOn = (since: Day, years: number): Day => addDays(addYears(since, years), -1)
+/** Years from a first day are full at the end of the day before its anniversary, or later by the time out of service. */
+const fullOn = ({breaks = []}: Career, since: Day, years: number): Day =>
+  addDays(addYears(countedFrom(since, breaks), years), -1)
+
+/** Names the times that were left out, because the first day alone no longer explains the count. */
+const breakNotes = ({breaks = []}: Career): Message[] =>
+  breaks.flatMap(({from, backOn}) => {
+    if (backOn === null) return []
+    return [from === null ? why('breakUnknown', {backOn}) : why('break', {from, backOn})]
+  })
 
 /** `why`: what it rests on, or without a decoration all that is missing. */
 export type Verdict = {decoration: string | null; why: Message[]}
@@ -92,38 +100,44 @@ export function orderFor(career: Career, terms: Terms): Verdict {
   if (reached && barred.length === 0)
     return {
       decoration: reached.decoration,
-      why: [why('entered', {day: enteredOn}), ...reached.conditions.map(({said}) => said)],
+      why: [why('entered', {day: enteredOn}), ...reached.conditions.map(({said}) => said), ...breakNotes(career)],
     }
   const [next] = above
   if (!next) return {decoration: null, why: [why('highest')]}
   const missing = next.conditions.filter(({met}) => !met).map(({said}) => said)
   return {
     decoration: null,
-    why: [...barred, ...(reached ? [] : [why('next', {name: next.decoration ?? ''}), ...missing])],
+    why: [
+      ...barred,
+      ...(reached ? [] : [why('next', {name: next.decoration ?? ''}), ...missing]),
+      ...breakNotes(career),
+    ],
   }
 }
 
 /** What stands against any class. */
 function barsOf(career: Career, {year, countedOn, serviceYears}: Terms): Message[] {
   const years = serviceYears[career.personnelType] ?? 0
+  const servedOn = fullOn(career, career.enteredOn, years)
   const last = highestOf(career)
   const unread = career.decorations.find(({name}) => usualName(name) === null && /ช้างเผือก|มงกุฎ/.test(name))
   const penalty = career.penalties.find(({on, name}) => name !== 'ภาคทัณฑ์' && on > addYears(countedOn, -1))
   return [
     career.stands !== 'serves' && why(career.stands),
-    fullOn(career.enteredOn, years) > countedOn && why('service', {years, day: fullOn(career.enteredOn, years)}),
+    servedOn > countedOn && why('service', {years, day: servedOn}),
     last && buddhistYear(last.on) >= year - 1 && why('recent', {year: buddhistYear(last.on)}),
     penalty && why('penalty', {day: penalty.on}),
     unread && why('unread', {name: unread.name}),
   ].filter((each) => typeof each === 'object' && each !== null)
 }
 
-function conditionsOf(step: Step, {levelSince, pay, decorations}: Career, {year, countedOn}: Terms) {
+function conditionsOf(step: Step, career: Career, {year, countedOn}: Terms) {
+  const {levelSince, pay, decorations} = career
   const all: {met: boolean; said: Message}[] = []
   const add = (met: boolean, key: string, values: Message['values']) =>
     all.push({met, said: why(met ? key : `${key}Not`, values)})
   function lasted(key: string, since: Day | null | undefined, years: number) {
-    if (since) add(fullOn(since, years) <= countedOn, key, {years, day: since})
+    if (since) add(fullOn(career, since, years) <= countedOn, key, {years, day: since})
     else all.push({met: false, said: why('levelUnknown', {years})})
   }
   if (step.levelYears) lasted('level', levelSince, step.levelYears)
@@ -152,11 +166,12 @@ function conditionsOf(step: Step, {levelSince, pay, decorations}: Career, {year,
 /** Null for those who have the medal, or have not served long enough to be considered. */
 export function medalFor(career: Career, {medalYears: years, ceremonyOn}: Terms): Verdict | null {
   const {personnelType, enteredOn, stands, penalties} = career
-  if (personnelType !== 'ข้าราชการ' || fullOn(enteredOn, years) > ceremonyOn || holds(career, serviceMedal)) return null
+  if (personnelType !== 'ข้าราชการ' || fullOn(career, enteredOn, years) > ceremonyOn || holds(career, serviceMedal))
+    return null
   const barred = [
     ...(stands === 'serves' ? [] : [why(stands)]),
     ...penalties.slice(0, 1).map(({on}) => why('penalty', {day: on})),
   ]
   if (barred.length > 0) return {decoration: null, why: [why('next', {name: serviceMedal}), ...barred]}
-  return {decoration: serviceMedal, why: [why('medal', {years, day: enteredOn})]}
+  return {decoration: serviceMedal, why: [why('medal', {years, day: enteredOn}), ...breakNotes(career)]}
 }

@@ -11,7 +11,7 @@ import type {Work} from '../../platform/work.ts'
 import type {Body} from '../entry/entry-form.ts'
 import {datedRowsOf, visibleOfficial, visibleOfficialHeld} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {breaksInFile} from '../official/tenure/index.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {officeOfUnit, unitLetterheads} from '../unit/unit-directory.ts'
 import {type CertificateRow, certificates, visibleCertificate} from './certificate.store.ts'
@@ -58,9 +58,8 @@ export async function certificateSigners(parts: Asked, db: Reader, {unitId}: {un
 /** What a certificate would say if it were issued now. */
 export async function certificateWords(db: Reader, row: OfficialRow, asked: CertificateRow) {
   const unit = (await unitLetterheads(db, [row.unitId])).get(row.unitId) ?? ''
-  const status = row.status === leftService ? (await datedRowsOf(db, row.id)).status : []
-  const leftOn = status.find(({supersededAt, pending}) => supersededAt === null && pending === 0)?.validFrom ?? null
-  return certifiedText({row, unit, leftOn}, {purpose: asked.purpose, withSalary: asked.withSalary === 1})
+  const breaks = breaksInFile(row.enteredOn, (await datedRowsOf(db, row.id)).status)
+  return certifiedText({row, unit, breaks}, {purpose: asked.purpose, withSalary: asked.withSalary === 1})
 }
 
 /**

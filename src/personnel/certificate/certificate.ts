@@ -1,16 +1,18 @@
 // A certificate (หนังสือรับรอง) confirms an official's post and service to anybody concerned, in the form that the
 // rules for official papers (งานสารบรรณ) give.
+
 import {z} from 'zod'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {choice, flag, optionalText} from '../../platform/http/fields.ts'
 import {bahtWords} from '../../platform/thai/baht-words.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
-import type {Day} from '../../platform/thai/day.ts'
+import {addDays, type Day} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {type PersonnelType, postName} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
+import type {Break} from '../official/tenure/index.ts'
 
 export const certificatesAddress = '/personnel/certificates'
 export const certificatePrint = (id: string): string => `${certificatesAddress}/${id}/print`
@@ -41,15 +43,26 @@ const words: Record<PersonnelType, {is: string; serves: string; pay: string}> = 
   ลูกจ้างประจำ: {is: 'ลูกจ้างประจำ', serves: 'ปฏิบัติงาน', pay: 'ค่าจ้าง'},
 }
 
-type Certified = {row: OfficialRow; unit: string; leftOn: Day | null}
+type Certified = {row: OfficialRow; unit: string; breaks: readonly Break[]}
+
+const day = (of: Day) => formatDay(of, 'th', 'long')
+
+/** Each period of service with its first and last day. The last one is left open. */
+function periodsText(enteredOn: Day, breaks: readonly Break[]): string {
+  const returns = breaks.flatMap(({from, backOn}) => {
+    const until = from === null ? 'ถึงวันที่พ้นจากราชการซึ่งไม่ปรากฏในทะเบียน' : `ถึงวันที่ ${day(addDays(from, -1))}`
+    return backOn === null ? [] : [`${until} และตั้งแต่วันที่ ${day(backOn)}`]
+  })
+  return [`ตั้งแต่วันที่ ${day(enteredOn)}`, ...returns].join(' ')
+}
 
 /** The sentences of a certificate, for the official as he is today. */
 export function certifiedText(
-  {row, unit, leftOn}: Certified,
+  {row, unit, breaks}: Certified,
   {purpose, withSalary}: {purpose: string | null; withSalary: boolean},
 ): string[] {
   const {is, serves, pay} = words[row.personnelType as PersonnelType]
-  const day = (of: Day) => formatDay(of, 'th', 'long')
+  const leftOn = breaks.find(({backOn}) => backOn === null)?.from ?? null
   const gone = row.status === leftService
   const post = postName(row)
   const said = [
@@ -57,7 +70,7 @@ export function certifiedText(
     post === '' ? null : `ตำแหน่ง${post}`,
     row.positionNumber === null ? null : `ตำแหน่งเลขที่ ${row.positionNumber}`,
     `สังกัด${unit}`,
-    `${serves}ตั้งแต่วันที่ ${day(row.enteredOn)}`,
+    serves + periodsText(row.enteredOn, breaks),
     gone ? (leftOn === null ? 'ปัจจุบันพ้นจากราชการแล้ว' : `และพ้นจากราชการตั้งแต่วันที่ ${day(leftOn)}`) : 'จนถึงปัจจุบัน',
     withSalary && !gone && row.salary !== null
       ? `ได้รับ${pay} เดือนละ ${formatBaht(row.salary)} บาท (${bahtWords(row.salary)})`

@@ -1,4 +1,5 @@
 // What the files say of level, pay, decorations and penalties over the years, for all whom somebody keeps.
+
 import type {Ability} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
@@ -6,6 +7,7 @@ import {bangkokDay, type Day} from '../../platform/thai/day.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import {postName} from '../official/official.ts'
 import {leftService, suspended} from '../official/official-status.ts'
+import {type Break, breaksOf} from '../official/tenure/index.ts'
 
 export type Career = {
   id: string
@@ -16,8 +18,10 @@ export type Career = {
   /** Type and level of a civil servant, `วิชาการ ชำนาญการ`; the group of a contract; else null. */
   grade: string | null
   enteredOn: Day
+  /** His times out of service, which no count of years includes. */
+  breaks?: Break[]
   stands: 'serves' | 'suspended' | 'left'
-  /** The earliest day for which the file shows him at this level without a break. */
+  /** The earliest day for which the file shows him at this level and at no other since. */
   levelSince: Day | null
   /** In satang, latest first, each from the earliest day for which the file shows it. */
   pay: {since: Day; salary: number | null}[]
@@ -28,14 +32,14 @@ export type Career = {
 /** In the order of their names. */
 export async function careersFor(db: Reader, ability: Ability): Promise<Career[]> {
   const kept = db.selectFrom('official').where(visible(ability, 'export', 'Official', 'official'))
-  const holding = <T extends 'officialPosting' | 'officialSalary' | 'officialEntry'>(table: T) =>
+  const holding = <T extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(table: T) =>
     db
       .selectFrom(table as 'officialPosting')
       .where('officialId', 'in', kept.select('id'))
       .where('supersededAt', 'is', null)
       .orderBy('validFrom', 'desc')
       .orderBy('id', 'desc') as unknown as ReturnType<typeof db.selectFrom<T>>
-  const [officials, postings, salaries, entries] = await Promise.all([
+  const [officials, postings, salaries, statuses, entries] = await Promise.all([
     kept.selectAll().orderBy('sortKey').orderBy('id').execute(),
     holding('officialPosting')
       .select(['officialId', 'validFrom', 'positionSince', 'positionType', 'positionLevel'])
@@ -45,6 +49,7 @@ export async function careersFor(db: Reader, ability: Ability): Promise<Career[]
       .select(['officialId', 'validFrom', 'recordedAt', 'salary'])
       .where('pending', '=', 0)
       .execute(),
+    holding('officialStatus').select(['officialId', 'validFrom', 'status']).where('pending', '=', 0).execute(),
     holding('officialEntry')
       .select(['officialId', 'validFrom', 'kind', 'details'])
       .where('kind', 'in', ['decoration', 'penalty', 'contract'])
@@ -52,6 +57,7 @@ export async function careersFor(db: Reader, ability: Ability): Promise<Career[]
   ])
   const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
   const [posted, paid, noted] = [byOfficial(postings), byOfficial(salaries), byOfficial(entries)]
+  const statusesById = byOfficial(statuses.reverse())
   return officials.map((row) => {
     const named = (kind: string, field = kind) =>
       (noted.get(row.id) ?? [])
@@ -70,6 +76,7 @@ export async function careersFor(db: Reader, ability: Ability): Promise<Career[]
       grade: row.positionLevel
         ? `${row.positionType} ${row.positionLevel}`
         : named('contract', 'payGroup')[0]?.name || null,
+      breaks: breaksOf(row.enteredOn, statusesById.get(row.id) ?? []),
       stands: row.status === leftService ? 'left' : row.status === suspended ? 'suspended' : 'serves',
       levelSince: days.at(-1) ?? null,
       pay: (paid.get(row.id) ?? []).map((each) => ({

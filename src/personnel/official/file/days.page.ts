@@ -2,8 +2,10 @@
 // up.
 import type {Lang, Translate} from '../../../platform/messages/index.ts'
 import {formatDay} from '../../../platform/thai/buddhist-date.ts'
-import {type Day, dayOf, monthOf, yearOf} from '../../../platform/thai/day.ts'
+import type {Day} from '../../../platform/thai/day.ts'
+import type {StatusRow} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
+import {type Break, breaksInFile, breaksSince, countedFrom, monthsBetween} from '../tenure/index.ts'
 
 export type Fact = {label: string; value: string | null; href: string | null; note: string | null}
 
@@ -18,9 +20,15 @@ const dayFact = (field: string, day: Day | null, note: string | null, {lang, t}:
 })
 
 /** The birth date with the age, entry with the years of service, and retirement with the years left. */
-export function daysOf(row: OfficialRow, may: May, {lang, t, today}: Words & {today: Day}): Fact[] {
+export function daysOf(
+  row: OfficialRow,
+  statuses: readonly StatusRow[],
+  may: May,
+  {lang, t, today}: Words & {today: Day},
+): Fact[] {
   const words = {lang, t}
-  const since = (day: Day) => (day > today ? null : t('official.days.ago', {stretch: stretchOf(day, today, t)}))
+  const breaks = breaksInFile(row.enteredOn, statuses)
+  const since = (day: Day) => servedSince(day, breaksSince(day, breaks), today, t)
   const facts: Fact[] = []
   if (may('birthDate'))
     facts.push(
@@ -38,13 +46,20 @@ export function daysOf(row: OfficialRow, may: May, {lang, t, today}: Words & {to
 const leftOf = (day: Day, today: Day, t: Translate): string =>
   day > today ? t('official.days.left', {stretch: stretchOf(today, day, t)}) : t('official.days.passed')
 
-const monthsOf = (from: Day, to: Day): number =>
-  (yearOf(to) - yearOf(from)) * 12 + monthOf(to) - monthOf(from) - (dayOf(to) < dayOf(from) ? 1 : 0)
+/** The time in service since a day; null if the file does not say when it ended. */
+function servedSince(since: Day, breaks: readonly Break[], today: Day, t: Translate): string | null {
+  const last = breaks.at(-1)
+  const end = last && last.backOn === null ? last.from : today
+  const start = countedFrom(since, breaks)
+  if (end === null || start > end) return null
+  const key = breaks.some(({from}) => from === null) ? 'servedAtLeast' : last ? 'served' : 'ago'
+  return t(`official.days.${key}`, {stretch: stretchOf(start, end, t)})
+}
 
-const yearsOf = (from: Day, to: Day): number => Math.max(0, Math.floor(monthsOf(from, to) / 12))
+const yearsOf = (from: Day, to: Day): number => Math.max(0, Math.floor(monthsBetween(from, to) / 12))
 
 export function stretchOf(from: Day, to: Day, t: Translate): string {
-  const months = monthsOf(from, to)
+  const months = monthsBetween(from, to)
   const years = Math.floor(months / 12)
   if (years === 0) return t('official.days.months', {months})
   return months % 12 === 0 ? t('official.days.years', {years}) : t('official.days.both', {years, months: months % 12})

@@ -7,7 +7,7 @@ import {formatBaht} from '../../../platform/thai/money.ts'
 import {fullName} from '../../../platform/thai/person-name.ts'
 import type {Caller} from '../../../platform/work.ts'
 import {mayKeep, mayRead} from '../../entry/entry.actions.ts'
-import type {Moment} from '../../entry/entry.ts'
+import {entriesOn, type Moment} from '../../entry/entry.ts'
 import {entryCards, entryMenu} from '../../entry/entry-cards.page.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
 import {salaryCeiling} from '../../position/position-level.ts'
@@ -18,6 +18,7 @@ import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/
 import {type MomentAsked, momentFields, momentPage} from '../moment/moment.page.ts'
 import {levelName, officialAddress, officialsAddress, postName} from '../official.ts'
 import {toldFields} from '../official-correction.ts'
+import type {StatusRow} from '../official-file.store.ts'
 import {atWork, leftService} from '../official-status.ts'
 import {datedTablesOf} from './dated.page.ts'
 import {daysOf, type Fact, followedUp} from './days.page.ts'
@@ -41,7 +42,7 @@ export function officialPage(file: OfficialFile, reader: FileReader, asked: Mome
 export function officialPageThen(file: OfficialSaid, moment: Moment, reader: FileReader, asked: MomentAsked) {
   const then = officialThen(file, moment, reader.today)
   const at = {...file, row: then, rows: datedThen(file.rows, moment)}
-  return {...sharedOf(file, at, moment, reader, asked), ...pastOf(then, file.may, reader.lang)}
+  return {...sharedOf(file, at, moment, reader, asked), ...pastOf(then, at.rows.status, file.may, reader.lang)}
 }
 
 /** `at` is the file that is shown, of today or of a past moment. Permissions always follow from today's. */
@@ -108,7 +109,7 @@ function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revea
     followUp: followedUp(row, may, {lang, t}),
     identity: may('nationalId') ? {masked: file.maskedId, revealed: revealed ?? null} : null,
     reveal: allowed.reveal && revealed === undefined ? revealOf(address, t) : null,
-    days: daysOf(row, may, {lang, t, today}),
+    days: daysOf(row, file.rows.status, may, {lang, t, today}),
     dated: datedTablesOf(file, {t, lang, may, keeps: allowed.correct}),
     owner: row.id === caller.actor.officialId ? `${address}/owner` : null,
     history: {events: file.history.events, all: file.history.all},
@@ -119,7 +120,7 @@ function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revea
   }
 }
 
-function pastOf(then: OfficialThen, may: May, lang: Lang) {
+function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, lang: Lang) {
   const t = translator(lang)
   const notice = then.known === 'yes' ? [] : [t(`entry.moment.${then.known}`)]
   return {
@@ -129,7 +130,7 @@ function pastOf(then: OfficialThen, may: May, lang: Lang) {
     followUp: [],
     identity: null,
     reveal: null,
-    days: daysOf({...then, retiresOn: null}, may, {lang, t, today: then.asOf}),
+    days: daysOf({...then, retiresOn: null}, statuses, may, {lang, t, today: then.asOf}),
     dated: [],
     owner: null,
     history: null,
@@ -186,7 +187,7 @@ const personFacts = ({row}: OfficialFile, may: May, t: Translate): Fact[] =>
   (['education', 'phone', 'email'] as const).filter(may).map((field) => fact(t, field, row[field]))
 
 /** Remarks for whoever keeps the register. None of them prevents anything. */
-function noticesOf({row, postShared}: OfficialFile, may: May, today: Day, t: Translate) {
+function noticesOf({row, postShared, entries}: OfficialFile, may: May, today: Day, t: Translate) {
   const {positionType, positionLevel, salary} = row
   const texts: string[] = []
   if (postShared) texts.push(t('official.notice.postShared', {number: row.positionNumber ?? ''}))
@@ -195,6 +196,10 @@ function noticesOf({row, postShared}: OfficialFile, may: May, today: Day, t: Tra
     texts.push(
       t('official.notice.aboveCeiling', {salary, ceiling, level: levelName(positionType, positionLevel) ?? ''}),
     )
+  const steps = entries.filter(({kind}) => kind === 'wage')
+  const wage = entriesOn(steps, {shape: 'succession'}, {asOf: today, knownOn: null})[0]?.entry.details.wageAmount
+  if (may('salary') && row.personnelType === 'ลูกจ้างประจำ' && wage && salary !== null && wage !== salary)
+    texts.push(t('official.notice.otherWage', {wage, salary}))
   return texts.map((text) => ({tone: 'attention', title: null, text, items: []}))
 }
 
