@@ -18,7 +18,7 @@ const house = houseFor({
 })
 
 test.serial('HR records a transfer as she types, and corrects it after it took effect', async (t) => {
-  const page = await house().holding(cookie)
+  const page = await house().holding(cookie, {refusals: 'expected'})
   await page.goto('/personnel/orders/recorded/new')
   await fillIn(page, {...recordedPaper, kind: 'transfer', number: '๒๔๕/๒๕๗๐'})
   await follow(page, '/lines/new')
@@ -27,6 +27,7 @@ test.serial('HR records a transfer as she types, and corrects it after it took e
   await page.getByRole('combobox', {name: /ไปที่หน่วยงาน/}).fill('มุกดาหาร สำนักงาน\u0e40\u0e40รงงาน')
   await page.getByRole('option', {name: 'สำนักงานแรงงานจังหวัดมุกดาหาร', exact: true}).click()
   await fillIn(page, {toDepartment: 'กรมการจัดหางาน', toSalary: '62000'})
+  await fillIn(page, {unusualConfirmed: 'yes'})
   await press(page, '/enforcement')
   await runJobs(house().parts)
   await follow(page, '/correction')

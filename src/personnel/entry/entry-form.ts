@@ -31,7 +31,7 @@ export type Days = {birthDate: Day; today: Day}
 
 const mostHours = 5000
 /** How many years ahead a day may be: a contract may end in four years. */
-const yearsAhead = 6
+export const yearsAhead = 6
 
 function schemaOf({kind, optional, values = [], max = 255}: EntryField): z.ZodType<string | number | null> {
   if (kind === 'select') return optional ? optionalChoice(values) : choice(values)

@@ -1,11 +1,16 @@
 // Finds the official for each row of a workbook, if the importer may know him.
+
 import {type Ability, can} from '../../platform/access/ability.ts'
 import {inBatches, letOthersIn} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Keys} from '../../platform/secrets.ts'
+import type {Day} from '../../platform/thai/day.ts'
 import {officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
+import {unusualValues} from '../official/unusual.ts'
+import {headingOf} from '../workbook/columns.ts'
 import type {RowRead, WorkbookReading} from '../workbook/reading.ts'
+import {keepDegrees} from './import-degrees.ts'
 import type {ImportDirectory} from './import-directory.ts'
 import {refuseOrdered} from './import-ordered.ts'
 import {type PlannedRow, planRow, refuseChange, refuseTaken} from './import-plan.ts'
@@ -18,6 +23,7 @@ export type Matching = {
   ability: Ability
   directory: ImportDirectory
   reading: WorkbookReading
+  today: Day
 }
 
 const rowsAtOnce = 250
@@ -26,7 +32,7 @@ const rowsAtOnce = 250
  * Plans each row, a batch at a time in the order of the file. `held`: the transaction goes on to write, so the
  * officials found are locked until its end.
  */
-export async function* planRows(db: Reader, {keys, ability, directory, reading}: Matching, held = false) {
+export async function* planRows(db: Reader, {keys, ability, directory, reading, today}: Matching, held = false) {
   const {rows, table} = reading
   const indexes: string[] = []
   await inBatches([...rows], async (batch) => {
@@ -39,9 +45,9 @@ export async function* planRows(db: Reader, {keys, ability, directory, reading}:
     const piece = rows.slice(from, from + rowsAtOnce)
     const stored = await officialsByIndex(db, indexes.slice(from, from + rowsAtOnce), held)
     const compared = piece.map((read, at) =>
-      planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory),
+      planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory, today),
     )
-    const allowed = await refuseOrdered(db, compared, directory.namesOf)
+    const allowed = await refuseOrdered(db, await keepDegrees(db, compared), directory.namesOf)
     const planned = allowed.map((row, at): Planned => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
     await warnOfPosts(planned)
     yield planned
@@ -53,10 +59,16 @@ function planOne(
   stored: OfficialRow | null,
   ability: Ability,
   {officeOf}: ImportDirectory,
+  today: Day,
 ): PlannedRow<OfficialRow> {
   if (!stored) return planRow<OfficialRow>(read, null, officeOf)
   if (!can(ability, 'read', 'Official', stored)) return refuseTaken(read)
   const planned = planRow(read, stored, officeOf)
-  const isChange = planned.outcome === 'changed'
-  return isChange && !can(ability, 'correct', 'Official', stored) ? refuseChange(read) : planned
+  if (planned.outcome !== 'changed') return planned
+  if (!can(ability, 'correct', 'Official', stored)) return refuseChange(read)
+  // the reading has warned of what the row shows by itself
+  const warned = unusualValues(null, read.official, today).map(({field}) => field)
+  for (const {field, message} of unusualValues(stored, planned.values, today))
+    if (!warned.includes(field)) planned.warnings.push({row: read.row, column: headingOf(field), problem: message})
+  return planned
 }

@@ -83,7 +83,7 @@ async function foretell(
   const t = translator(lang)
   const told = reporting(reading, directory, t)
   let rows = 0
-  for await (const planned of planRows(db, {keys, ability, directory, reading})) {
+  for await (const planned of planRows(db, {keys, ability, directory, reading, today: clock.today()})) {
     told.add(planned)
     rows += planned.filter((row) => row.outcome === 'changed' && moves(row.changes)).length
   }
@@ -112,7 +112,8 @@ async function importReading(
   await insertRows(work.db, refusals)
   let done = 0
   async function* drafted() {
-    for await (const planned of planRows(work.db, {keys, ability: work.ability, directory, reading}, true)) {
+    const matching = {keys, ability: work.ability, directory, reading, today: work.today}
+    for await (const planned of planRows(work.db, matching, true)) {
       const drafts = planned.map((row) => draftOf(row, context))
       yield {planned, drafts, effect: effectOf(planned, drafts, keys, work.now)}
     }

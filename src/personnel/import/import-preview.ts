@@ -51,7 +51,8 @@ export async function previewImport(parts: Parts, run: JobRun, importId: string)
     if (signal.aborted) return null
     await write(refused.slice(from, from + rowsAtOnce).map((each) => draftOfRefused(each, context)))
   }
-  for await (const planned of planRows(parts.db, {keys: parts.keys, ability: caller.ability, directory, reading})) {
+  const matching = {keys: parts.keys, ability: caller.ability, directory, reading, today: parts.clock.today()}
+  for await (const planned of planRows(parts.db, matching)) {
     if (signal.aborted) return null
     cleared.add(planned)
     await write(planned.map((each) => draftOf(each, context)))

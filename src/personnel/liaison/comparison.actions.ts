@@ -12,6 +12,7 @@ import type {Intake, Taken} from '../../platform/table/sent/sent.intake.ts'
 import type {About} from '../../platform/table/sent/sent.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
 import type {Caller, Work} from '../../platform/work.ts'
+import {withEducation} from '../entry/education.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
@@ -53,7 +54,7 @@ const nameIn = ({values: {title = '', firstName = '', surname = ''}}: Theirs) =>
 async function compare(work: Work, keys: Keys, head: Head, {id, name, again}: Taken, table: Table<TableField>) {
   const before = again ? await untouched(work, id) : null
   const directory = await directoryOn(work.db)
-  const kept = await officialsKept(work.db, work.ability)
+  const kept = await withEducation(work.db, await officialsKept(work.db, work.ability))
   const byIndex = new Map(kept.map((row) => [row.nationalIdIndex, row]))
   const read = table.rows.map(readTheirs).map((theirs) => ({
     theirs,

@@ -18,6 +18,7 @@ import {readingPanel, tableField} from '../../platform/table/sent/sent.page.ts'
 import {sentOf} from '../../platform/table/sent/sent.ts'
 import {bangkokDay} from '../../platform/thai/day.ts'
 import {inWork} from '../../platform/work.ts'
+import {confirmationFields} from '../official/unusual.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {removeComparison} from './comparison.actions.ts'
 import {countDifferences, differencesFor, openByComparison} from './comparison.store.ts'
@@ -138,9 +139,10 @@ function askedOf(ctx: Ctx) {
 const viewAddress = (id: string, state: string, about: string | null = null) =>
   `${comparisonAddress(id)}?view=${state}${about ? `&about=${about}` : ''}`
 
-const decisionFields = (system: string, t: Translate): FieldDefinition[] => [
+const decisionFields = (system: string, form: Given, t: Translate): FieldDefinition[] => [
   radios('right', ['ours', 'theirs'], (each) => t(`comparison.right.${each}`, {system})),
   {name: 'since', kind: 'date', label: 'comparison.field.since', help: 'comparison.sinceHelp', optional: true},
+  ...confirmationFields(form),
 ]
 
 const unreadCallout = (id: string, t: Translate) => ({
@@ -200,7 +202,7 @@ async function showOne(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
       ...(isSettled ? ['by'] : []),
     ].map((each) => `comparison.field.${each}`),
     none: t('comparison.noRows'),
-    act: state === 'open' ? {verb: t('comparison.decide'), total, fields: decisionFields(system, t)} : null,
+    act: state === 'open' ? {verb: t('comparison.decide'), total, fields: decisionFields(system, given, t)} : null,
     unread: state === 'open' && among('unread', null).length > 0 ? unreadCallout(id, t) : null,
     reading: readingPanel(ctx, await sentOf(parts, id), isUntouched),
     removal: isUntouched ? confirmButton({...removal, danger: true}, t) : null,

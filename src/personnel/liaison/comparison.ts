@@ -118,6 +118,8 @@ export function agrees(field: Compared, ours: string, theirs: string, directory:
   if (field === 'unitId') return ours === theirs || directory.get(ours)?.officeId === theirs
   if (field === 'positionLevel' && theirs.startsWith(' ')) return ours.endsWith(theirs)
   if (field === 'positionNumber') return plainNumber(ours) === theirs
+  // DPIS may have the level without the name of the degree
+  if (field === 'education' && ours.startsWith(`${theirs} `)) return true
   return ours === theirs || sameText(ours, theirs)
 }
 

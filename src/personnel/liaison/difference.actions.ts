@@ -1,7 +1,8 @@
 // What becomes of a difference: the file is corrected as by its own form, or it is keyed there.
+
 import {z} from 'zod'
 import {unseal} from '../../platform/encryption.ts'
-import {choice, optionalThaiDate} from '../../platform/http/fields.ts'
+import {choice, flag, optionalThaiDate} from '../../platform/http/fields.ts'
 import {type Ticks, tickedAmong} from '../../platform/http/tick-page.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {conflict, invalid, invalidField, notFound, type Problem, Refusal} from '../../platform/refusal.ts'
@@ -9,12 +10,14 @@ import type {Keys} from '../../platform/secrets.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import type {Work} from '../../platform/work.ts'
+import {withEducation} from '../entry/education.ts'
 import {type Body, storedValues} from '../official/change/index.ts'
 import {correctOfficial, createOfficial} from '../official/official.actions.ts'
 import {officialOf} from '../official/official-batch.store.ts'
 import {datedKinds, fieldsOfKind, toldFields} from '../official/official-correction.ts'
 import {visibleOfficial, visibleOfficialHeld} from '../official/official-file.store.ts'
 import {atWork, leftService} from '../official/official-status.ts'
+import {confirmation} from '../official/unusual.ts'
 import {type Directory, directoryOn} from '../unit/unit-directory.ts'
 import {sealedPerson} from './comparison.actions.ts'
 import {differencesFor, settle, type Which} from './comparison.store.ts'
@@ -22,7 +25,11 @@ import {agrees, isCompared, oursOf, type Values} from './comparison.ts'
 import {comparisons} from './liaison.ts'
 import type {Difference} from './tables.ts'
 
-export const decision = z.object({right: choice(['ours', 'theirs']), since: optionalThaiDate()})
+export const decision = z.object({
+  right: choice(['ours', 'theirs']),
+  since: optionalThaiDate(),
+  [confirmation]: flag().optional(),
+})
 type Decision = z.output<typeof decision> & {ticks: Ticks}
 
 /** So many files are corrected at once. More are the work of an import. */
@@ -38,7 +45,7 @@ export async function decide(work: Work, keys: Keys, id: string, about: string |
   const open = await differencesFor(work.db, work.ability, which).execute()
   const others = open.filter(({officialId}) => officialId === null || officialId !== work.actor.officialId)
   const rows = tickedAmong(others, given.ticks)
-  if (given.right === 'theirs') await takeTheirs(work, keys, rows, given.since, comparison)
+  if (given.right === 'theirs') await takeTheirs(work, keys, rows, given, comparison)
   await move(work, rows, given.right === 'theirs' ? 'corrected' : 'toKey')
   return rows.length
 }
@@ -58,32 +65,38 @@ async function move(work: Work, rows: Difference[], state: Difference['state']):
 
 type Source = {system: string; fileName: string}
 
-async function takeTheirs(work: Work, keys: Keys, rows: Difference[], since: Day | null, {system, fileName}: Source) {
+async function takeTheirs(work: Work, keys: Keys, rows: Difference[], decision: Decision, {system, fileName}: Source) {
+  const {since} = decision
+  const confirming = {[confirmation]: String(decision[confirmation])}
   const people = [...Map.groupBy(rows, (row) => row.officialId ?? row.id).values()]
   if (people.length > mostCorrected) throw invalidField('right', 'comparison.problem.tooMany', {most: mostCorrected})
   if (since === null && rows.some(({about}) => about === 'onlyHere'))
     throw invalidField('since', 'comparison.problem.leftOn')
   const how = {
     since,
+    confirming,
     reason: translator('th')('comparison.reason', {system, fileName}),
     units: await directoryOn(work.db),
   }
   const problems: Problem[] = []
+  let question: Problem | undefined
   for (const some of people) {
     const [first] = some as [Difference]
     try {
-      await (first.about === 'onlyThere' ? add(work, keys, first) : correct(work, keys, some, how))
+      await (first.about === 'onlyThere' ? add(work, keys, first, confirming) : correct(work, keys, some, how))
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       problems.push(...problemsOf(first, error))
+      question ??= error.problems.find(({field}) => field === confirmation)
     }
   }
-  if (problems.length > 0) throw invalid(problems)
+  if (problems.length > 0) throw invalid(question ? [...problems, question] : problems)
 }
 
 /** What the form of the official would have said, under his name. */
 function problemsOf({name, about}: Difference, {problems, told}: Refusal): Problem[] {
-  const all = (problems.length > 0 ? problems : [{field: '', message: told}]).map(({field, message}) => {
+  const own = problems.filter(({field}) => field !== confirmation)
+  const all = (own.length > 0 ? own : [{field: '', message: told}]).map(({field, message}) => {
     const isNamed = field === 'nationalId' || toldFields.some((each) => each === field)
     const key = isNamed ? 'comparison.problem.ofField' : 'comparison.problem.ofPerson'
     // there is no field here that could be filled in
@@ -106,11 +119,11 @@ function typed({positionLevel, salary, ...values}: Values): Body {
   }
 }
 
-async function add(work: Work, keys: Keys, {personSealed}: Difference): Promise<void> {
+async function add(work: Work, keys: Keys, {personSealed}: Difference, confirming: Body): Promise<void> {
   const values = personIn(keys, personSealed ?? '')
   const known = await officialOf(work.db, keys, values.nationalId)
   if (known && (await visibleOfficial(work.db, work.ability, known.id))) return
-  await createOfficial(work, keys, {status: atWork, ...typed(values)})
+  await createOfficial(work, keys, {status: atWork, ...typed(values), ...confirming})
 }
 
 function personIn(keys: Keys, sealed: string): Values & {nationalId: string} {
@@ -121,11 +134,17 @@ function personIn(keys: Keys, sealed: string): Values & {nationalId: string} {
   }
 }
 
-type How = {since: Day | null; reason: string; units: Directory}
+type How = {since: Day | null; confirming: Body; reason: string; units: Directory}
 
-async function correct(work: Work, keys: Keys, some: Difference[], {since, reason, units}: How): Promise<void> {
-  const row = await visibleOfficialHeld(work.db, work.ability, some[0]?.officialId ?? '')
-  if (!row) throw notFound()
+async function correct(
+  work: Work,
+  keys: Keys,
+  some: Difference[],
+  {since, confirming, reason, units}: How,
+): Promise<void> {
+  const stored = await visibleOfficialHeld(work.db, work.ability, some[0]?.officialId ?? '')
+  if (!stored) throw notFound()
+  const [row = stored] = await withEducation(work.db, [stored])
   const values: Values = {}
   for (const {about, ours, theirs} of some) {
     if (!isCompared(about)) Object.assign(values, row.status !== leftService && {status: leftService})
@@ -137,5 +156,5 @@ async function correct(work: Work, keys: Keys, some: Difference[], {since, reaso
   const body: Body = {...(storedValues(row, 'th') as Body), ...typed(values), version: String(row.version), reason}
   for (const kind of datedKinds.filter((each) => fieldsOfKind[each].some((field) => field in values)))
     Object.assign(body, {[`${kind}Manner`]: since ? 'change' : 'correction', [`${kind}Since`]: since ?? ''})
-  await correctOfficial(work, keys, row.id, body)
+  await correctOfficial(work, keys, row.id, {...body, ...confirming})
 }

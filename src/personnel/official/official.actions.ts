@@ -8,6 +8,7 @@ import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from
 import type {Keys} from '../../platform/secrets.ts'
 import {formatNationalId} from '../../platform/thai/national-id.ts'
 import type {Work} from '../../platform/work.ts'
+import {educationOfForm} from '../entry/education.ts'
 import {positionsNamed} from '../position/position-link.store.ts'
 import {keepsPost, kindAndNumber} from '../position/position-link.ts'
 import {postProblems} from '../position/post-to-fill.ts'
@@ -36,6 +37,7 @@ import {
   sealNationalId,
 } from './official-row.ts'
 import {leftService} from './official-status.ts'
+import {askBack, isConfirmed, unusualValues} from './unusual.ts'
 
 /**
  * Adds an official to the register.
@@ -50,6 +52,7 @@ export async function createOfficial(work: Work, keys: Keys, body: Body): Promis
     problems.push(
       ...(await postProblems(work, {named: values as OfficialRead, officialId: null, since: values.positionSince})),
     )
+  if (!isConfirmed(body)) problems.push(...askBack(unusualValues(null, values, work.today)))
   if (problems.length > 0) throw invalid(problems)
   const official = values as OfficialRead & typeof values
   const row = {...newRow(keys, newId(), official, work.now), ...circumstancesOf(values)}
@@ -93,11 +96,14 @@ async function plan(work: Work, keys: Keys, row: OfficialRow, body: Body) {
   const asked = askedSchema.safeParse({...body})
   problems.push(...(await unitProblems(work, values.unitId, row.unitId)))
   problems.push(...(await idProblems(work, keys, values, row)))
+  const {education, problem} = await educationOfForm(work.db, row, values.education)
+  if (problem) problems.push({field: 'education', message: problem})
   if (!asked.success) return {problems: [...problems, ...zodProblems(asked.error)], change: null}
   const rows = await datedRowsOf(work.db, row.id)
   const unread = new Set(problems.map(({field}) => field))
-  const sent = {row, rows, values, asked: askedOfKinds(asked.data), today: work.today}
+  const sent = {row, rows, values: {...values, education}, asked: askedOfKinds(asked.data), today: work.today}
   const change = planCorrection(sent, unread)
+  if (!isConfirmed(body)) problems.push(...askBack(unusualValues(row, values, work.today)))
   if ('problems' in change) return {problems: [...problems, ...change.problems], change: null}
   problems.push(...(await fillingProblems(work, row, change.steps)))
   const changed = withNationalId(change, row, values.nationalId, keys)

@@ -193,17 +193,6 @@ export const linesAfter = (db: Reader, orderId: string, {text, after, limit}: Li
     .limit(limit)
     .execute()
 
-/** The lines with a salary below the official's present one. */
-export const linesPayingLess = (db: Reader, orderId: string) =>
-  db
-    .selectFrom('personnelOrderLine as line')
-    .innerJoin('official', 'official.id', 'line.officialId')
-    .select(['line.id', 'line.place', 'line.officialId'])
-    .where('line.orderId', '=', orderId)
-    .whereRef('line.toSalary', '<', 'official.salary')
-    .orderBy('line.place')
-    .execute()
-
 export const markLines = (db: Writer, orderId: string, appliedAt: string | null) =>
   db.updateTable('personnelOrderLine').set({appliedAt}).where('orderId', '=', orderId).execute()
 

@@ -6,6 +6,7 @@ import {idPattern} from '../../platform/ids.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {inWork} from '../../platform/work.ts'
+import {withEducation} from '../entry/education.ts'
 import {entriesOf, entryHolding} from '../entry/entry.store.ts'
 import {entryKind, entryKinds} from '../entry/entry-kind.ts'
 import {officialAddress} from '../official/official.ts'
@@ -51,7 +52,8 @@ export async function ownFile(ctx: Ctx, parts: Parts): Promise<OfficialRow> {
 
 /** The part of the file and the entry that the address names. */
 async function askedAbout(ctx: Ctx, parts: Parts) {
-  const row = await ownFile(ctx, parts)
+  const stored = await ownFile(ctx, parts)
+  const [row = stored] = await withEducation(parts.db, [stored])
   const about = abouts.find((each) => each === ctx.params.about)
   if (!about) throw notFound()
   const asked = ctx.params.entry

@@ -35,6 +35,7 @@ export function recordPaper({file, moment, today, orders, keeper}: RecordRead) {
   const name = fullName(row)
   const address = officialAddress(row.id)
   const listed = (kind: string) => rowsOf(file.entries, kind, at)
+  const degrees = listed('education')
   return {
     title: t('official.paper.title', {name}),
     crumbs: [],
@@ -55,7 +56,7 @@ export function recordPaper({file, moment, today, orders, keeper}: RecordRead) {
       {label: t('official.field.status'), value: row.status},
       {label: t('official.field.retiresOn'), value: day(file.row.retiresOn)},
     ],
-    education: listed('education'),
+    education: degrees.length > 0 || moment ? degrees : typedEducation(file.row.education),
     training: listed('training'),
     penalties: listed('penalty'),
     service: serviceRows({file, at, orders}),
@@ -67,6 +68,10 @@ export function recordPaper({file, moment, today, orders, keeper}: RecordRead) {
     none: t('official.paper.none'),
   }
 }
+
+/** It has no day, so it is printed only as of today. */
+const typedEducation = (education: string | null) =>
+  education === null ? [] : [{days: t('official.paper.notKnown'), what: education, beside: ''}]
 
 /** Entries of a kind as of a moment, earliest first, as usual on paper. */
 function rowsOf(entries: OfficialFile['entries'], name: string, at: Moment) {

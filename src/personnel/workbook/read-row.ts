@@ -4,18 +4,17 @@ import type {CellProblem, Remark} from '../../platform/table/reading.ts'
 import type {TableRow} from '../../platform/table/rows.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {readPhone} from '../../platform/thai/phone.ts'
-import {salaryCeiling} from '../position/position-level.ts'
+import {unusualValues} from '../official/unusual.ts'
 import {isGroup} from '../unit/unit-kind.ts'
 import {readCivilPosition} from './civil-position.ts'
 import {type ColumnField, columns} from './columns.ts'
-import {titleAndLevel} from './position-words.ts'
 import {bad, good, message, readOptionalText} from './read-cell.ts'
 import {readEmailCell} from './read-contact.ts'
 import {checkBirth, checkEntry, readDayCell, readOptionalDayCell} from './read-days.ts'
 import {missing, readFirstNameCell, readIdCell, readSurnameCell, readTitleCell} from './read-person.ts'
 import {readSalaryCell, readStatusCell} from './read-position.ts'
 import type {OfficialField, OfficialRead, RowRead} from './reading.ts'
-import {type FieldCells, type RowCells, rowCells} from './row-cells.ts'
+import {type FieldCells, rowCells} from './row-cells.ts'
 import type {Unit} from './unit-lookup.ts'
 
 /** `read` is null if a cell was refused. */
@@ -60,9 +59,7 @@ export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) 
     }
     problems.sort((one, other) => placeOfColumn(one) - placeOfColumn(other))
     if (!isWhole(official, problems)) return {read: null, problems, warnings}
-    warnAboveCeiling(official, today, cells)
-    const inTitle = official.positionLevel && titleAndLevel(official.positionTitle ?? '')
-    if (inTitle) cells.warn('positionTitle', message('positionTitle.otherLevel', {level: inTitle.level}))
+    for (const unusual of unusualValues(null, official, today)) cells.warn(unusual.field, unusual.message)
     if (row.written.besideName) cells.warn('surname', message('surname.beside', {text: String(row.written.besideName)}))
     const present = presentIn((field) => has(field) || (field === 'positionType' && position.typeFromLevel))
     const groupOpen = !has('group') && !groups.has(official.unitId)
@@ -114,10 +111,3 @@ export const readRest = ({cell, take}: FieldCells) => ({
   email: take('email', readEmailCell(cell('email'))),
   status: take('status', readStatusCell(cell('status'))),
 })
-
-function warnAboveCeiling({positionType, positionLevel, salary}: OfficialRead, today: Day, {warn}: RowCells): void {
-  if (positionType === null || positionLevel === null || salary === null) return
-  const ceiling = salaryCeiling(positionType, positionLevel, today)
-  if (ceiling === null || salary <= ceiling) return
-  warn('salary', message('salary.aboveCeiling', {salary, ceiling, type: positionType, level: positionLevel}))
-}

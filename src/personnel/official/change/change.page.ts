@@ -1,5 +1,6 @@
 // The pages to add an official and to correct a file. Whatever the reason for a refusal, the form keeps what was
 // typed.
+
 import {type Ability, can} from '../../../platform/access/ability.ts'
 import {type FieldDefinition, type FormValues, formModel} from '../../../platform/http/form.ts'
 import type {Given} from '../../../platform/http/form-route.ts'
@@ -15,6 +16,7 @@ import {civilServant, officialAddress, officialsAddress} from '../official.ts'
 import {toldFields} from '../official-correction.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {atWork} from '../official-status.ts'
+import {confirmationFields} from '../unusual.ts'
 import {correctionSections, newSections, type Section} from './form.page.ts'
 import {readOfficialForm} from './form.ts'
 
@@ -96,13 +98,10 @@ const versionOf = ({values}: Given, row: OfficialRow): number => {
   return Number.isInteger(seen) ? seen : row.version
 }
 
-function formParts(
-  sections: Section[],
-  values: FormValues,
-  {problems}: Given,
-  version: {version?: number},
-  t: Translate,
-) {
+function formParts(usual: Section[], values: FormValues, given: Given, version: {version?: number}, t: Translate) {
+  const {problems} = given
+  const confirming = confirmationFields(given)
+  const sections = confirming.length > 0 ? [...usual, {name: 'unusual', fields: confirming}] : usual
   const fields = sections.flatMap((section) => [...section.fields, ...(section.manner ?? [])])
   const form = formModel({fields, submission: newId(), ...version}, values, problems, t)
   const modelsOf = (some: FieldDefinition[]) => some.map(({name}) => form.fields[name])

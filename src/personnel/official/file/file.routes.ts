@@ -8,6 +8,7 @@ import {forbidden, notFound} from '../../../platform/refusal.ts'
 import type {Parts, Routes} from '../../../platform/slice.ts'
 import {timelineFor} from '../../../platform/trail/index.ts'
 import {inWork, type Work} from '../../../platform/work.ts'
+import {withEducation} from '../../entry/education.ts'
 import {answerOf, asksOf} from '../../owner/asks-answered.ts'
 import {answerByCorrection} from '../../owner/owner.actions.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
@@ -102,7 +103,8 @@ async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<voi
   const meanwhile = history?.events.find(({tone}) => tone === 'neutral') ?? null
   const asks = await asksOf(ctx, parts, row.id)
   const context = {...(await contextOf(ctx, parts)), maskedId: maskedIdOf(parts, row), meanwhile, asks}
-  show(ctx, parts, 'personnel/official/form', correctionPage(row, context, given), given.status)
+  const [shown = row] = await withEducation(parts.db, [row])
+  show(ctx, parts, 'personnel/official/form', correctionPage(shown, context, given), given.status)
 }
 
 async function submitCorrection(ctx: Ctx, parts: Parts): Promise<Done> {

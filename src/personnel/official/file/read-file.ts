@@ -1,4 +1,5 @@
 // Loads everything that the page of an official's file shows, as far as this reader may see it.
+
 import {can, canOn} from '../../../platform/access/ability.ts'
 import {filesFor} from '../../../platform/files/index.ts'
 import {type Lang, translator} from '../../../platform/messages/index.ts'
@@ -11,8 +12,9 @@ import type {Caller} from '../../../platform/work.ts'
 import {documentsField} from '../../abilities.ts'
 import type {CertificateRow} from '../../certificate/certificate.store.ts'
 import {certificatesKnown, certificatesPanel} from '../../certificate/official-certificates.ts'
+import {educationOf} from '../../entry/education.ts'
 import {entriesOf} from '../../entry/entry.store.ts'
-import type {Entry} from '../../entry/entry.ts'
+import {type Entry, entriesOn} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
 import {actingPanel} from '../../order/acting/acting.panel.ts'
 import {type OrderKnown, ordersKnown, ordersPanel} from '../../order/list/list.official.ts'
@@ -83,8 +85,14 @@ export async function readOfficialFile(
   const said = await readOfficialSaid(parts, caller, row)
   const {may} = said
   const unitName = (id: string) => said.directory.get(id)?.label ?? ''
+  const degrees = entriesOn(
+    said.entries.filter(({kind}) => kind === 'education'),
+    {shape: 'point'},
+    {asOf: parts.clock.today(), knownOn: null},
+  )
   return {
     ...said,
+    row: {...row, education: educationOf(row.education, degrees.map(({entry}) => entry).reverse())},
     history: await timelineFor(parts, caller, 'Official', row.id, lang),
     documents: may(documentsField) ? await filesFor(parts, documentSubject, row.id, translator(lang)) : null,
     panels: [

@@ -1,7 +1,9 @@
 // Loads officials in name order for an export, with what was true of them on a day.
+
 import {type Ability, can} from '../../../platform/access/ability.ts'
 import type {Reader} from '../../../platform/db/database.ts'
 import type {Day} from '../../../platform/thai/day.ts'
+import {withEducation} from '../../entry/education.ts'
 import {nameEntriesOf} from '../../entry/entry.store.ts'
 import type {Moment} from '../../entry/entry.ts'
 import {nameOn} from '../../entry/name-borne.ts'
@@ -35,7 +37,7 @@ export async function exportedOfficials(
   const found = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
   // checked row by row, because a condition on units would lead the database to a slow plan next to so many ids
   const allowed = found.filter((row) => can(ability, 'export', 'Official', row))
-  const byId = new Map(allowed.map((row) => [row.id, row as OfficialRow]))
+  const byId = new Map((await withEducation(db, allowed)).map((row) => [row.id, row as OfficialRow]))
   return {rows: ids.flatMap((id) => byId.get(id) ?? []), last}
 }
 

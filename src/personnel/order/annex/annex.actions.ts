@@ -19,6 +19,7 @@ import {unitsFor} from '../../workbook/unit-words.ts'
 import {problemsOfLines} from '../effect/effect.ts'
 import {actionOfLines, lastPlace, problemsOfGiven, rowsOfLines, type Sight} from '../line/line.actions.ts'
 import type {GivenLine} from '../line/line.ts'
+import {type LineWarning, lineWarnings} from '../line/line.warnings.ts'
 import {draftOf} from '../order.actions.ts'
 import {actionSaid, insertLines, linesOf, officialsByIds, orders} from '../order.store.ts'
 import {undoes} from '../order.ts'
@@ -45,7 +46,7 @@ export type CheckedAnnex = {
   present: TakenRow[]
   refused: {row: number; name: string; problems: RowProblem[]}[]
 }
-export type TakenRow = {row: number; name: string; line: OrderLineTable}
+export type TakenRow = {row: number; name: string; line: OrderLineTable; warning: LineWarning | undefined}
 
 /** Checks each row like a line that is added by hand, and like an order before it is proposed. */
 export async function checkAnnex(
@@ -88,10 +89,11 @@ export async function checkAnnex(
   // the lines of a correction are checked on the day it takes effect
   const found = undoes(order.kind) ? [] : await problemsOfLines(db, order, [...lines, ...fitting], officials)
   const standing = new Map(found.map((each) => [each.lineId, each.problems.map(atOrderCell)]))
+  const warnings = new Map((await lineWarnings(db, order, [...lines, ...fitting])).map((each) => [each.id, each]))
   for (const each of wanted) {
     const {row, line} = each
     const wrong = [...each.problems, ...(standing.get(line.id) ?? [])]
-    const taken = {row: row.place, name: nameIn(row), line}
+    const taken = {row: row.place, name: nameIn(row), line, warning: warnings.get(line.id)}
     if (isPresent(each)) checked.present.push(taken)
     else if (wrong.length > 0) refuse(row, wrong)
     else checked.accepted.push(taken)

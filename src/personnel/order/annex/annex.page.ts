@@ -8,6 +8,7 @@ import {postName} from '../../official/official.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../../workbook/listed.page.ts'
 import type {Columns} from '../../workbook/listed.ts'
+import {warningText} from '../line/line.warnings.ts'
 import {orderAddress} from '../order.ts'
 import {above} from '../order-form.page.ts'
 import {renewalWords} from '../renewal/renewal.ts'
@@ -52,8 +53,9 @@ export function annexPage(
 ) {
   const address = `${annexesAddress(order.id)}/${file.id}`
   const {refused, accepted, present} = annex
-  const views = {refused, accepted, ...(present.length > 0 ? {present} : {})} as Record<
-    'refused' | 'accepted' | 'present',
+  const warned = accepted.filter(({warning}) => warning)
+  const views = {refused, accepted, ...(warned.length > 0 && {warned}), ...(present.length > 0 && {present})} as Record<
+    'refused' | 'warned' | 'accepted' | 'present',
     (TakenRow | CheckedAnnex['refused'][number])[]
   >
   const {view, shown, ...paged} = rowsShown(views, address, query, (each, count) => t(`annex.view.${each}`, {count}))
@@ -66,6 +68,15 @@ export function annexPage(
       {label: file.name, href: null},
     ],
     sentence: t('annex.sentence', {accepted: count, refused: wrong}),
+    warned:
+      warned.length > 0
+        ? {
+            tone: 'attention',
+            title: t('annex.hasWarned'),
+            text: null,
+            items: [{text: t('annex.view.warned', {count: warned.length}), href: `${address}?view=warned`}],
+          }
+        : null,
     reading,
     apply:
       count > 0
@@ -75,6 +86,7 @@ export function annexPage(
               label: t('annex.apply', {count}),
               what: t('annex.applyWhat', {count, subject: order.subject}),
               follows: [
+                ...(warned.length > 0 ? [t('annex.applyWarned', {count: warned.length})] : []),
                 t('annex.applyDraft'),
                 ...(wrong > 0 ? [t('annex.applyLeaves', {count: wrong})] : []),
                 ...unansweredSaid(reading, t),
@@ -93,6 +105,7 @@ export function annexPage(
       ...rowAt(each.row, sheets),
       name: each.name,
       says: 'line' in each ? saidBy(each, directory, t) : null,
+      warning: 'line' in each && each.warning ? warningText(each.warning, t) : null,
       problems: 'problems' in each ? problemsSaid(each.problems, t) : [],
     })),
     none: t(`annex.none.${view}`),

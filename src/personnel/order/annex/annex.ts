@@ -103,9 +103,9 @@ export const atCell = ({field, message}: Problem): RowProblem => ({
 /** The cell that each problem of an order's checks is about. All other problems are shown at the official. */
 const cellOf: readonly [RegExp, AnnexField][] = [
   [/salary/i, 'toSalary'],
-  [/until|endsBefore|contractRuns/, 'untilOn'],
+  [/until|endsBefore|contractRuns|farAhead/, 'untilOn'],
   [/placeMissing/, 'toUnitId'],
-  [/levelMissing/, 'toPositionLevel'],
+  [/problem\.level/, 'toPositionLevel'],
   [/problem\.post/, 'toPositionNumber'],
 ]
 

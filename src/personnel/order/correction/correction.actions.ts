@@ -1,4 +1,5 @@
 // Corrects what was recorded from a paper and is in force already: its heading, or one of its lines.
+
 import {planJob} from '../../../platform/jobs/index.ts'
 import {citeAnew} from '../../../platform/mandate/index.ts'
 import {conflict, forbidden, invalid, invalidField, notFound} from '../../../platform/refusal.ts'
@@ -10,6 +11,7 @@ import {renumber, storedHead} from '../draft/draft.actions.ts'
 import type {OrderHeading} from '../draft/draft.ts'
 import {assertFits, lastPlace, problemsOfGiven, rowsOfLines} from '../line/line.actions.ts'
 import type {GivenLine} from '../line/line.ts'
+import {assertPlausible} from '../line/line.warnings.ts'
 import {isAboutOneself} from '../order.actions.ts'
 import {linesOf, markLines, officialsByIds, orderById, orderLines, orders} from '../order.store.ts'
 import {applyOrdersJob, givesPower, undoes, writtenOrder} from '../order.ts'
@@ -118,6 +120,7 @@ async function rowOf(
     ),
   )
   const [row] = await rowsOfLines(work.db, order, lastPlace(lines), [given], officials)
+  if (row) await assertPlausible(work.db, order, row, given.confirmed)
   if (!row || !line) return row && {...row, appliedAt: order.appliedAt}
   // the last two are answered on the form for what the law needs to know
   const {id, backId, place, heldBefore, appliedAt, administration, lowerLevel} = line
@@ -126,9 +129,9 @@ async function rowOf(
 
 const fields: readonly [RegExp, string][] = [
   [/salary/, 'toSalary'],
-  [/until|endsBefore/, 'untilOn'],
+  [/until|endsBefore|farAhead/, 'untilOn'],
   [/placeMissing/, 'toUnitId'],
-  [/levelMissing/, 'toPositionLevel'],
+  [/problem\.level/, 'toPositionLevel'],
   [/problem\.post/, 'toPositionNumber'],
   [/open\.department/, 'toDepartment'],
   [/open\.registerKeeper/, 'toRegisterKeeper'],

@@ -1,10 +1,13 @@
 // What an order changes in the files of its people, and everything that prevents it, line by line. It is asked before an
 // order is proposed, issued and applied.
+
 import type {Reader} from '../../../platform/db/database.ts'
 import type {Message} from '../../../platform/refusal.ts'
 import type {Day} from '../../../platform/thai/day.ts'
+import {civilServant} from '../../official/official.ts'
 import type {OfficialRow, OfficialValues} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
+import {levelBelongsTo} from '../../position/position-level.ts'
 import {actingProblems} from '../acting/acting.actions.ts'
 import {postProblems} from '../line/line.posts.store.ts'
 import {type LatestDays, latestDays, linesOf, officialsByIds, orderById} from '../order.store.ts'
@@ -150,11 +153,24 @@ export function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): M
   if (line.action === 'salary' && line.toSalary === null) add('salaryMissing')
   if (movesSomebody.has(line.action) && line.toUnitId === null && line.toPositionTitle === null) add('placeMissing')
   if (line.action === 'promote' && line.toPositionLevel === null) add('levelMissing')
+  problems.push(...levelProblems(line, row))
   for (const kind of kindsWritten(line)) {
     const last = latest[kind] ?? null
     if (last !== null && last >= on) add(`later.${kind}`, {day: last})
   }
   return problems
+}
+
+/** A line may give only the type or only the level, which must then fit the other one in the file. */
+export function levelProblems(line: OrderLineTable, row: OfficialRow): Message[] {
+  // the day has no bearing on type and level
+  const values = valuesGiven(line, row.enteredOn)
+  if (!values.positionType && !values.positionLevel) return []
+  if (row.personnelType !== civilServant)
+    return [{key: 'order.problem.levelOfEmployee', values: {kind: row.personnelType}}]
+  const {positionType: type, positionLevel: level} = {...row, ...values}
+  if (!type || !level || levelBelongsTo(level, type)) return []
+  return [{key: 'order.problem.levelOfOtherType', values: {level, type}}]
 }
 
 const movesSomebody = new Set<OrderAction>(['instate', 'relocate', 'transfer', 'second'])

@@ -1,4 +1,5 @@
 // Adds people to an order, one by one or many at once, and changes or removes their lines.
+
 import {can} from '../../../platform/access/ability.ts'
 import type {Reader} from '../../../platform/db/database.ts'
 import {newId} from '../../../platform/ids.ts'
@@ -15,6 +16,7 @@ import {type OrderAction, type OrderKind, orderAddress, undoes} from '../order.t
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {filledFromPosts, withPosts} from './line.posts.store.ts'
 import {type GivenLine, openLine, storedLine} from './line.ts'
+import {assertPlausible} from './line.warnings.ts'
 
 /** The reader and the database to ask. */
 export type Sight = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
@@ -22,15 +24,17 @@ export type Sight = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
 /**
  * Adds an official to an order.
  * @throws Refusal invalid when the official is unknown, out of reach or already in the order, or when the unit is
- * closed
+ * closed, and as `assertPlausible`
  */
 export async function addLine(work: Work, orderId: string, given: GivenLine): Promise<void> {
   const order = await draftOf(work, orderId)
   const lines = await linesOf(work.db, orderId)
   const officials = await officialsByIds(work.db, [given.officialId])
   assertFits(await problemsOfGiven(work, lines, [given], officials))
-  for (const row of await rowsOfLines(work.db, order, lastPlace(lines), [given], officials))
+  for (const row of await rowsOfLines(work.db, order, lastPlace(lines), [given], officials)) {
+    await assertPlausible(work.db, order, row, given.confirmed)
     await orderLines.add(work, row, 'line-added', {unitId: order.unitId})
+  }
 }
 
 /** The kinds of order whose lines need nothing but the official. */
@@ -74,8 +78,10 @@ export async function changeLine(work: Work, orderId: string, lineId: string, gi
   const officials = await officialsByIds(work.db, [line.officialId])
   assertFits(await problemsOfGiven(work, others, [said], officials))
   const more = {unitId: order.unitId, after: {officialId: line.officialId}}
-  for (const {id: _, backId: __, ...row} of await rowsOfLines(work.db, order, line.place - 1, [said], officials))
+  for (const {id: _, backId: __, ...row} of await rowsOfLines(work.db, order, line.place - 1, [said], officials)) {
+    await assertPlausible(work.db, order, {...line, ...row}, given.confirmed)
     await orderLines.change(work, line, row, 'line-changed', more)
+  }
 }
 
 // not the number of lines, because an earlier one may have been removed

@@ -1,10 +1,12 @@
 // The form to add an official to an order, or to change his line.
+
 import type {FieldDefinition, Option} from '../../../platform/http/form.ts'
 import {formPage} from '../../../platform/http/form-page.ts'
 import type {Given} from '../../../platform/http/form-route.ts'
 import type {Translate} from '../../../platform/messages/index.ts'
 import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import {formatBaht} from '../../../platform/thai/money.ts'
+import {confirmationFields} from '../../official/unusual.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {type Power, powerOf} from '../acting/acting.ts'
 import {correctionAddress, reasonField} from '../correction/correction.ts'
@@ -35,7 +37,7 @@ export function lineFormPage(
   const back = orderAddress(order.id)
   const isDraft = order.state === 'draft'
   const lines = `${isDraft ? back : correctionAddress(order.id)}/lines`
-  const fields = isDraft ? own : [...own, reasonField]
+  const fields = [...own, ...confirmationFields(given), ...(isDraft ? [] : [reasonField])]
   const correcting = isDraft ? {} : {lead: t('order.correction.lead'), version: order.version}
   if (line) {
     const words = {

@@ -1,4 +1,5 @@
 // The pages to find officials for a draft, add them, and change or remove their lines.
+
 import {paperKinds} from '../../../platform/decision/index.ts'
 import type {Ctx} from '../../../platform/http/context.ts'
 import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../../platform/http/form-route.ts'
@@ -8,6 +9,7 @@ import {notFound, type Problem} from '../../../platform/refusal.ts'
 import type {Parts, Routes} from '../../../platform/slice.ts'
 import {fullName} from '../../../platform/thai/person-name.ts'
 import {inWork, type Work} from '../../../platform/work.ts'
+import {isConfirmed} from '../../official/unusual.ts'
 import {actingForm} from '../acting/acting.page.ts'
 import {actingLine, actsAs} from '../acting/acting.ts'
 import {draftSeen, orderOf} from '../order.routes.ts'
@@ -90,7 +92,8 @@ export async function readLine(
     const matters = [...(await paperKinds(parts.slices)).keys()]
     return withinOffice(work, parts, readForm(actingLine(matters), body, more))
   }
-  return does === 'renew' ? lineOfRenewal(readForm(renewalLine, body, more)) : readForm(newLine, body, more)
+  if (does === 'renew') return lineOfRenewal(readForm(renewalLine, body, more))
+  return {...readForm(newLine, body, more), confirmed: isConfirmed(body)}
 }
 
 async function submitLine(ctx: Ctx, parts: Parts, said: string, line: OrderLineTable | null): Promise<Done> {

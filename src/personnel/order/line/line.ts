@@ -53,8 +53,8 @@ export const newLine = alsoBetween(
 )
 export type NewLine = z.output<typeof newLine>
 
-/** `details`: what only this kind of line has. */
-export type GivenLine = NewLine & {details?: object}
+/** `details`: what only this kind of line has. `confirmed`: its unusual values are meant. */
+export type GivenLine = NewLine & {details?: object; confirmed?: boolean}
 
 /** A line that names an official and leaves everything else open. */
 export const openLine = (officialId: string): NewLine => ({

@@ -1,4 +1,5 @@
 // One line on the page of an order: what was, what it changes, and what the reader may do with it.
+
 import {can} from '../../../platform/access/ability.ts'
 import {confirmButton} from '../../../platform/http/form-page.ts'
 import type {Lang, Translate} from '../../../platform/messages/index.ts'
@@ -11,6 +12,7 @@ import type {Directory} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
 import {correctionAddress, isCorrectable} from '../correction/correction.ts'
 import {payWords} from '../discipline/index.ts'
+import {type LineWarning, warningText} from '../line/line.warnings.ts'
 import {orderAddress, undoes} from '../order.ts'
 import {type Eve, newPost} from '../paper/paper.page.ts'
 import {renewalWords} from '../renewal/renewal.ts'
@@ -21,8 +23,7 @@ export type LinesRead = {
   order: OrderTable
   eve: Eve
   directory: Directory
-  /** Lines with a salary below the present one, if that calls for a warning. */
-  payingLess: {id: string; place: number; officialId: string}[]
+  warnings: LineWarning[]
   /** By line, for those who go to another department. */
   belongings: ReadonlyMap<string, Belonging>
 }
@@ -34,7 +35,7 @@ export const seesPayOf = (ability: Caller['ability'], row: OfficialRow): boolean
 type Reading = {ability: Caller['ability']; may: boolean; lang: Lang; t: Translate}
 
 export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, read: LinesRead, reading: Reading) {
-  const {directory, order, payingLess, eve} = read
+  const {directory, order, warnings, eve} = read
   const {ability, t} = reading
   const name = row ? fullName(row) : ''
   const mayFile = row !== undefined && can(ability, 'read', 'Official', row)
@@ -50,6 +51,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
   const before = undoes(order.kind) ? [] : [postName(posting), unit(posting.unitId ?? null)]
   const salary = eve.salaries.get(line.officialId)?.salary ?? null
   const payBefore = before.length > 0 && line.toSalary !== null && seesPay ? salary : null
+  const warning = seesPay ? warnings.find(({id}) => id === line.id) : undefined
   return {
     id: line.id,
     place: line.place,
@@ -74,7 +76,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
     ]
       .filter(Boolean)
       .join(' · '),
-    warning: seesPay && payingLess.some(({id}) => id === line.id) ? t('order.paysLess') : null,
+    warning: warning ? warningText(warning, t) : null,
     ...waysOf(order, line, name, reading),
   }
 }

@@ -69,6 +69,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
               action: `${address}/enforcement`,
               label: t('order.enforce.title'),
               what: t('order.enforce.what'),
+              follows: read.warnings.length > 0 ? [t('order.warnings', {count: read.warnings.length})] : [],
               version: order.version,
             },
             t,
@@ -148,10 +149,10 @@ function noticeOf({order, problems, people}: OrderRead, t: Translate) {
   }
 }
 
-/** Warns of lower salaries on other pages of the list. Those on this page have a warning at their line. */
-function payNoticeOf({order, lines, payingLess, people}: OrderRead, ability: Caller['ability'], t: Translate) {
+/** Names the lines with warnings on other pages of the list. Those on this page have a warning at their line. */
+function payNoticeOf({order, lines, warnings, people}: OrderRead, ability: Caller['ability'], t: Translate) {
   const here = new Set(lines.slice(0, linesShown).map(({id}) => id))
-  const items = payingLess.flatMap(({id, place, officialId}) => {
+  const items = warnings.flatMap(({id, place, officialId}) => {
     const row = people.get(officialId)
     if (here.has(id) || !row || !seesPayOf(ability, row)) return []
     return [
@@ -161,7 +162,7 @@ function payNoticeOf({order, lines, payingLess, people}: OrderRead, ability: Cal
   if (items.length === 0) return null
   return {
     tone: 'attention',
-    title: t('order.paysLessElsewhere', {count: items.length}),
+    title: t('order.warningsElsewhere', {count: items.length}),
     text: null,
     items: items.slice(0, problemsShown),
   }

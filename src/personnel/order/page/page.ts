@@ -9,22 +9,17 @@ import type {Caller} from '../../../platform/work.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {annexColumns} from '../annex/annex.ts'
 import {problemsBefore} from '../effect/effect.ts'
+import {lineWarnings} from '../line/line.warnings.ts'
 import {isAboutOneself} from '../order.actions.ts'
-import {actionSaid, countLines, linesAfter, linesPayingLess, officialsByIds, orders} from '../order.store.ts'
-import {type LineProblem, linesShown, undoes} from '../order.ts'
+import {actionSaid, countLines, linesAfter, linesOf, officialsByIds, orders} from '../order.store.ts'
+import {type LineProblem, linesShown, type OrderState} from '../order.ts'
 import {onEveOf} from '../paper/paper.page.ts'
 import type {OrderTable} from '../tables.ts'
 import {belongingsAfter} from '../transfer/transfer.store.ts'
 import {type OrderRead, orderPage, problemsShown} from './order.page.ts'
 
-const penalty = /ลงโทษ|(ตัด|ลด)เงินเดือน/
-
-/**
- * Whether to warn of a salary below the present one. Not for issued orders, nor for those that undo another. Another
- * commander's penalty lowers pay on purpose; it is recorded as a change of salary, so its subject tells.
- */
-const warnsOfLowerPay = ({kind, state, subject}: Pick<OrderTable, 'kind' | 'state' | 'subject'>): boolean =>
-  !undoes(kind) && ['draft', 'proposed', 'approved'].includes(state) && !penalty.test(subject)
+/** Until an order has changed the files, a mistake in it can still be stopped. */
+const warnedStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force']
 
 /** The page of an order, with some of its lines. */
 export async function orderShown(
@@ -39,8 +34,8 @@ export async function orderShown(
   const asked = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
   const lines = await linesAfter(db, order.id, {...asked, text: searchText(asked.q), limit: linesShown + 1})
   const problems = await problemsNow(parts, order)
-  const payingLess = warnsOfLowerPay(order) ? await linesPayingLess(db, order.id) : []
-  const named = [...lines, ...problems.slice(0, problemsShown), ...payingLess].map(({officialId}) => officialId)
+  const warnings = warnedStates.includes(order.state) ? await lineWarnings(db, order, await linesOf(db, order.id)) : []
+  const named = [...lines, ...problems.slice(0, problemsShown), ...warnings].map(({officialId}) => officialId)
   const read: OrderRead = {
     order,
     asked,
@@ -53,7 +48,7 @@ export async function orderShown(
     directory: await directoryFor(db, ability),
     aboutReader: await isAboutOneself(db, caller.actor, order),
     problems,
-    payingLess,
+    warnings,
     original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
     files: await filesFor(parts, 'Order', order.id, translator(lang)),
     panels: await panelsOf(parts, caller, {subject: 'Order', id: order.id}, lang),

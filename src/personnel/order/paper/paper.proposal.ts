@@ -1,22 +1,30 @@
 // The paper on which an order is decided, with the list of its people.
+
 import type {Reader} from '../../../platform/db/database.ts'
-import {cell, figure, namesSaid, type Paper, type PaperKind} from '../../../platform/decision/index.ts'
-import {translator} from '../../../platform/messages/index.ts'
+import {
+  cell,
+  figure,
+  heading,
+  namesSaid,
+  type Paper,
+  type PaperKind,
+  lines as paragraphs,
+} from '../../../platform/decision/index.ts'
+import {type Translate, translator} from '../../../platform/messages/index.ts'
 import {formatDay} from '../../../platform/thai/buddhist-date.ts'
-import {addDays} from '../../../platform/thai/day.ts'
 import {formatBaht} from '../../../platform/thai/money.ts'
-import {holdingOn} from '../../official/moment/moment.store.ts'
 import {postName} from '../../official/official.ts'
 import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
+import {lineWarnings, warningText} from '../line/line.warnings.ts'
 import {orderEnded} from '../order.actions.ts'
 import {linesOf, orderById} from '../order.store.ts'
 import {orderAddress} from '../order.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
-import {joined, newPost} from './paper.page.ts'
+import {joined, newPost, onEveOf} from './paper.page.ts'
 
 export const orderPaper: PaperKind = {
   label: 'order.one',
@@ -35,11 +43,19 @@ export const orderPaper: PaperKind = {
   ],
   href: orderAddress,
   draw: drawOrder,
+  doubt: warningsBeside,
   ended: orderEnded,
 }
 
 /** Official papers are in Thai for every reader. */
 const words = translator('th')
+
+/** Those who only pass the paper on read this too, so it has no amounts and nothing of a secret order. */
+async function warningsBeside(db: Reader, id: string, t: Translate): Promise<string | undefined> {
+  const order = await orderById(db, id)
+  const warnings = order?.secret === 0 ? await lineWarnings(db, order, await linesOf(db, id)) : []
+  return warnings.length > 0 ? t('order.warnings', {count: warnings.length}) : undefined
+}
 
 async function drawOrder(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
   const order = await orderById(db, id)
@@ -47,12 +63,22 @@ async function drawOrder(db: Reader, id: string, frozen?: Paper['names']): Promi
   const lines = await linesOf(db, id)
   const ids = lines.map(({officialId}) => officialId)
   const people = await officialNames(db, ids)
-  const postings = await holdingOn(db, 'officialPosting', ids, addDays(order.effectiveOn, -1))
+  const {postings, salaries} = await onEveOf(db, lines, order)
   const oldOf = ({officialId}: OrderLineTable) => (postings.get(officialId) ?? {}) as Partial<PostingColumns>
   const unitIds = [order.unitId, ...lines.flatMap((line) => [line.toUnitId ?? [], oldOf(line).unitId ?? []].flat())]
   const units = await unitLetterheads(db, [...new Set(unitIds)])
   const {say, said} = namesSaid(frozen)
   const unitOf = (unitId: string | null) => (unitId === null ? '' : say(unitId, units.get(unitId) ?? ''))
+  const nameOf = (officialId: string) => say(officialId, people.get(officialId) ?? '')
+  const warningsNow = (await lineWarnings(db, order, lines)).map((each) =>
+    words('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: warningText(each, words)}),
+  )
+  // Warnings are frozen like names, because they also depend on other people's files. A paper from before papers had
+  // warnings and old salaries is drawn without them and can still be signed, unless there is something to warn of.
+  const warnings = paragraphs(say('warnings', warningsNow.join('\n')))
+  const showsOldPay = frozen === undefined || 'warnings' in frozen
+  const oldPay = ({officialId, toSalary}: OrderLineTable) =>
+    showsOldPay && toSalary !== null ? oldPayWords(salaries.get(officialId)?.salary) : ''
   const kind = words(`order.kind.${order.kind}`)
   const grounds = [
     ...(order.cites === null ? [] : [{label: 'อาศัยอำนาจตาม', value: order.cites}]),
@@ -67,13 +93,14 @@ async function drawOrder(db: Reader, id: string, frozen?: Paper['names']): Promi
       opening: `ขออนุมัติออกคำสั่ง${kind} เรื่อง ${order.subject} มีผลตั้งแต่วันที่ ${formatDay(order.effectiveOn, 'th', 'long')}`,
       blocks: [
         ...(grounds.length === 0 ? [] : [{kind: 'facts' as const, rows: grounds}]),
+        ...(warnings.length === 0 ? [] : [heading(words('order.warningsHeading')), ...warnings]),
         {
           kind: 'table',
           head: [figure('ที่'), cell('ชื่อ'), cell('เดิม'), cell('ใหม่')],
           rows: lines.map((line) => [
             figure(String(line.place)),
-            cell(say(line.officialId, people.get(line.officialId) ?? '')),
-            cell(placeWords(oldOf(line), unitOf(oldOf(line).unitId ?? null))),
+            cell(nameOf(line.officialId)),
+            cell(joined(placeWords(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))),
             cell(changeWords(line, oldOf(line), unitOf(line.toUnitId))),
           ]),
         },
@@ -89,6 +116,9 @@ const numbered = (number: string | null | undefined): string => (number ? `ต�
 /** Where somebody is on the day before the order. */
 const placeWords = (old: Partial<PostingColumns>, unit: string): string =>
   joined(postName(old), numbered(old.positionNumber), unit)
+
+const oldPayWords = (salary: unknown): string =>
+  typeof salary === 'number' ? `เงินเดือน ${formatBaht(salary)} บาท` : 'ทะเบียนไม่มีเงินเดือนเดิม'
 
 /** What a line changes, as the text of one cell. */
 function changeWords(line: OrderLineTable, old: Partial<PostingColumns>, unit: string): string {

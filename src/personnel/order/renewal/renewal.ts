@@ -1,11 +1,13 @@
 // Orders that renew the contract of a government employee (พนักงานราชการ): the new contract begins after the present
 // one.
+
 import {z} from 'zod'
 import {optionalText, requiredText, thaiDate} from '../../../platform/http/fields.ts'
 import type {Translate} from '../../../platform/messages/index.ts'
 import type {Message} from '../../../platform/refusal.ts'
-import type {Day} from '../../../platform/thai/day.ts'
+import {addYears, type Day} from '../../../platform/thai/day.ts'
 import type {Entry} from '../../entry/entry.ts'
+import {yearsAhead} from '../../entry/entry-form.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {type NewLine, openLine} from '../line/line.ts'
 import type {OrderLineTable} from '../tables.ts'
@@ -48,6 +50,7 @@ export function obstacleOf(
 ): Message[] {
   if (personnelType !== contracted) return [{key: 'order.problem.notContracted'}]
   if (untilOn === null) return [{key: 'order.problem.untilMissing'}]
+  if (untilOn > addYears(on, yearsAhead)) return [{key: 'entry.problem.farAhead', values: {day: untilOn}}]
   const clash = contracts.find(({validFrom, validTo}) => (validFrom ?? '') <= untilOn && (validTo ?? '9') >= on)
   return clash
     ? [{key: 'order.problem.contractRuns', values: {from: clash.validFrom ?? '', to: clash.validTo ?? ''}}]

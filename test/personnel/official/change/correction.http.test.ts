@@ -416,6 +416,7 @@ test('file and forms stand in English too, with what is to come, what went wrong
   const shown = await correctionForm(at.client, at.official.id)
   await correct(at.client, at.official.id, {
     salary: '99,000',
+    unusualConfirmed: 'yes',
     salaryManner: 'correction',
     absentSince: '4/1/2570',
     onProbationSince: '1/10/2569',

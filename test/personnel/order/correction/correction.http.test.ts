@@ -58,7 +58,7 @@ test('an order whose true day has not come waits for it again', async (t) => {
 
 test('mistyped pay is corrected, also after a later rise and after leaving service', async (t) => {
   const {inForce, line, file, paid, told} = await house(t)
-  const at = await inForce({}, {toSalary: '62,000'})
+  const at = await inForce({}, {toSalary: '62,000', unusualConfirmed: 'yes'})
   await line(at, {toSalary: '26,000'})
   t.like(await file(), {salary: 2_600_000})
   t.like(await told('official.corrected'), {before: {salary: 6_200_000}, after: {salary: 2_600_000}, reason})
