@@ -9,6 +9,12 @@ const audience = ['deputy-governor', 'head-of-office', 'front-office', 'unit-hea
 /** The papers that go up for a decision. The unit can follow them. */
 const matters = ['audit-charter', 'annual-audit-plan', 'long-term-audit-plan']
 
+/** The head of the unit sees who opened these, or their files. */
+const readingsRecorded = [
+  ...['Auditor', 'WorkingPaper', 'Ledger', 'DocumentRequest', 'TortCase', 'TortStep'],
+  ...['AgencyAnswer', 'AgencyFollowUp', 'FollowUp'],
+]
+
 /**
  * Auditors draft the plans of their unit together; its head proposes and publishes them and sets the planning basis.
  * The governor, to whom the unit reports, sees everything. The agencies see what was published, but no drafts or risk
@@ -23,6 +29,10 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
   if (has(...readers)) {
     for (const subject of ['Auditor', 'AuditUnit', ...planning]) allow('read', subject, reached)
     for (const subject of ['AuditCharter', 'AnnualAuditPlan']) allow(['read', 'inspect'], subject, reached)
+  }
+  if (has('chief-auditor')) {
+    allow('read', 'Reading', {subject: {$in: readingsRecorded}})
+    allow('read', 'Reading', {type: {$in: ['audit.universe.exported', 'audit.findings.exported']}})
   }
   if (has(...audience)) {
     const published = {provinceId: {$in: provinces(...audience)}, publishedOn: {$ne: null}}

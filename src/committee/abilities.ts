@@ -21,6 +21,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     const kept = {unitId: {$in: units('committee-secretary')}}
     for (const subject of papers) allow(['read', 'keep'], subject, kept)
     allow('place', 'AgendaOffer', kept)
+    allow('read', 'Reading', {...kept, subject: {$in: [...papers]}})
     // people and posts to which he may give a seat; he sees only their names
     for (const subject of ['Official', 'Position']) allow('seat', subject, kept)
     allow(['grant', 'revoke'], 'RoleGrant', {...kept, role: 'committee-member', scopeKind: 'committee'})
@@ -40,6 +41,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   if (entrusted.length > 0) {
     allow(['read', 'keep'], 'Meeting', {id: {$in: tied(entrustedMeetings)}})
     allow(['read', 'keep'], 'AgendaItem', {id: {$in: entrusted}})
+    allow('read', 'Reading', {subject: 'AgendaItem', subjectId: {$in: entrusted}})
     allow(['read', 'keep'], 'Resolution', {itemId: {$in: entrusted}})
   }
   const barred = tied(barredItems)

@@ -79,6 +79,11 @@ export const committee: Slice = {
       hears: [itemSubject],
       listen: later(async () => (await import('./meeting/agenda-kept.ts')).keepChangedAgenda(parts)),
     },
+    {
+      hears: [itemSubject],
+      listen: later(async () => (await import('./agenda/follow-papers.ts')).followPapers(parts)),
+    },
+    {hears: ['Order'], listen: later(async () => (await import('./offer/secret-order.ts')).hearOrders)},
   ],
   sends: async () => [
     (await import('./meeting/agenda.paper.ts')).agenda,
@@ -91,6 +96,7 @@ export const committee: Slice = {
   },
   jobs: {
     [followSeatsJob]: later(async () => (await import('./committee/member-access.actions.ts')).followSeats),
+    'committee.upgrade-papers': later(async () => (await import('./agenda/upgrade-papers.ts')).upgradePapers),
     'committee.keep-sent-minutes': later(async () => (await import('./minutes/keep-sent.ts')).keepSentMinutes),
   },
   async demo(parts) {

@@ -11,6 +11,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind !== 'account') return
   allow('read', 'OfficeParameter')
   allow('read', 'Export', {accountId: actor.accountId, kind: exportResultsJob})
+  if (has('head-of-office')) allow('read', 'Reading', {subject: 'Check'})
   if (has('governor', 'deputy-governor', 'head-of-office', 'chief-auditor', 'hr-head')) allow('read', 'Check')
   for (const role of new Set(actor.grants.map((grant) => grant.role)))
     allow('set', 'OfficeParameter', {keeper: role, unitId: {$in: units(role)}})

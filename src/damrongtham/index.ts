@@ -61,7 +61,21 @@ export const damrongtham: Slice = {
   offers: {[matterSubject]: offeredMatters, ...counter.offers},
   live: {'complaint-times': later(async () => (await import('./report/live.ts')).complaintTimes)},
   ties: handedOverTies,
-  abilities: handedOverAbilities,
+  abilities(define) {
+    handedOverAbilities(define)
+    if (!define.has('centre-head', 'centre-officer')) return
+    const subjects = [
+      matterSubject,
+      'MatterNote',
+      link.linkSubject,
+      'LinkEntry',
+      'ConsumerDispute',
+      'SiteVisit',
+      'Outing',
+    ]
+    define.allow('read', 'Reading', {subject: {$in: subjects}})
+    define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
+  },
   calendar: {deadline: plainDeadline},
   discreet: true,
   tiles: link.linkTiles,

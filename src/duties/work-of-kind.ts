@@ -34,5 +34,10 @@ export type WorkOfKind = {
   /** Keeps its own papers as the year closes. */
   closing?(work: Work, parts: Parts, duty: DutyTable): Promise<void>
   /** Takes over what last year's items and the year itself had; `pairs` are the items with the same code. */
-  copy?(work: Work, years: {from: DutyTable; to: DutyTable}, pairs: {from: ItemTable; to: ItemTable}[]): Promise<void>
+  copy?(
+    work: Work,
+    years: {from: DutyTable; to: DutyTable},
+    pairs: {from: ItemTable; to: ItemTable}[],
+    parts: Parts,
+  ): Promise<void>
 }

@@ -30,6 +30,8 @@ export const abilities: DefineAbilities = (define) => {
     allow(ofDuty[duty as keyof typeof ofDuty], 'DocketDuty', {accountId, duty, ...inForce})
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
   paperAbilities(define)
+  if (define.has(...desks)) allow('read', 'Reading', {subject: {$in: [docketSubject, 'DocketStep']}})
+  if (define.has('hr-head', 'hr-officer')) allow('read', 'Reading', {subject: {$in: ['Gift', 'PostChange']}})
   matterAbilities(define)
   giftAbilities(define)
   interestAbilities(define)

@@ -30,6 +30,10 @@ export const performance: Slice = {
     abilities(define)
     appraisalAbilities(define)
     calibrationAbilities(define)
+    if (define.has('hr-head', 'hr-officer'))
+      define.allow('read', 'Reading', {
+        type: {$in: ['performance.appraisals.exported', 'performance.agreements.exported']},
+      })
   },
   pages: {
     under: ['agreements', 'indicators', 'appraisal', 'appraisals'],

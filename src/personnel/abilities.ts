@@ -44,6 +44,11 @@ const fieldsOf = (...groups: FieldGroup[]): string[] => groups.flatMap((group) =
 /** The roles that keep the register, each within its units. */
 export const registrars = ['hr-head', 'hr-officer', 'agency-hr-clerk'] as const
 
+/** Records whose events stand under the id of an official, who sees who looked at them. */
+const ownRecords = ['Official', 'OfficialFile', 'OfficialDocument']
+const registerRecords = [...ownRecords, 'OfficialEntry', 'OfficialFamily', 'CorrectionRequest']
+const registerExports = ['personnel.official.exported', 'personnel.position.exported', 'personnel.order.exported']
+
 /**
  * Those who keep the register read whole files. Superiors see what they need for that, auditors see who holds which
  * post, and the administrator sees nothing about officials. Everybody may read his own file completely, but change
@@ -73,6 +78,11 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('read', 'Export', {accountId: actor.accountId, kind: exportOfficialsJob})
     allow(['read', 'answer'], 'CorrectionRequest', within(...registrars))
   }
+  allow('read', 'Reading', {subject: {$in: registerRecords}, ...within(...registrars)})
+  if (has('hr-head', 'hr-officer')) {
+    allow('read', 'Reading', {subject: {$in: ['Order', 'OrderAnnex', 'Import', 'PositionImport']}})
+    allow('read', 'Reading', {type: {$in: registerExports}})
+  }
   if (has('hr-head')) allow(['read', 'keep'], 'OfficialFamily', within('hr-head'))
   if (has('governor'))
     allow(
@@ -89,6 +99,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (has('chief-auditor', 'auditor')) allow('read', 'Official', fieldsOf('basic'), within('chief-auditor', 'auditor'))
   if (actor.officialId === null) return
   allow(['read', 'reveal'], 'Official', {id: actor.officialId})
+  allow('read', 'Reading', {subject: {$in: ownRecords}, subjectId: actor.officialId})
   forbid(['create', 'correct'], 'Official', {id: actor.officialId})
   allow('read', 'OfficialFamily', {id: actor.officialId})
   forbid('keep', 'OfficialFamily', {id: actor.officialId})

@@ -13,6 +13,7 @@ import type {PaperKind} from './decision/paper.ts'
 import type {Dispatching} from './dispatch/dispatch.ts'
 import type {Disposable} from './disposal/disposable.ts'
 import type {PaperForm} from './documents/index.ts'
+import type {FileRules} from './files/file-rules.ts'
 import type {State} from './http/context.ts'
 import type {Door} from './http/doors.ts'
 import type {Render} from './http/render.ts'
@@ -78,7 +79,7 @@ export type {Task, Tile}
  * `readable` gives the readable ids as a subquery, or null when the ability reaches none; with `field`, only the
  * records on which that field may be read.
  */
-export type RecordKind = {
+export type RecordKind = FileRules & {
   label: string
   /** Its file of messages, where `field.<column>` and `<column>.<value>` name what pages and the history show. */
   words?: string
@@ -108,8 +109,6 @@ export type RecordKind = {
    * history.
    */
   routine?: string[]
-  /** Downloads of its files are recorded in the trail. */
-  confidential?: true
   /** For records whose events nobody may read: their noun in event types, which no filter then offers. */
   personal?: string
 }
@@ -166,6 +165,8 @@ export type OfferKind = {
   }
   /** Whoever reads the record reads what the minutes say of it, once they are sent out. */
   hearsMinutes?: true
+  /** Whoever offers a record may send its attachments with it. */
+  sharesFiles?: true
 }
 
 /** The numbers of a rule of law; `periods` are in order of time, and `href` is the page that explains them. */

@@ -12,6 +12,8 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (has(...readers))
     for (const subject of ['QualityAssessment', 'ImprovementAction', 'StandardEvidence'])
       allow('read', subject, reached)
+  // the office sees what an assessor from outside opens
+  if (has(...readers)) allow('read', 'Reading', {subject: 'AssessorView'})
   const unit = {unitId: {$in: units('chief-auditor', 'auditor')}}
   if (has('chief-auditor', 'auditor')) {
     allow('score', 'QualityAssessment', {...unit, kind: 'self'})
@@ -26,6 +28,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
     allow('conclude', 'QualityAssessment', {...headed, kind: 'self'})
     allow(['score', 'conclude'], 'QualityAssessment', {...headed, onPaper: 1})
     allow('plan', 'ImprovementAction', headed)
+    allow('read', 'Reading', {subject: {$in: ['QualityAssessment', 'ImprovementAction']}})
   }
   if (has('external-assessor')) {
     const asked = {id: {$in: units('external-assessor')}}

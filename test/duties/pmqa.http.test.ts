@@ -13,6 +13,7 @@ import {onceOf} from '../support/database.ts'
 import {htmlProblems} from '../support/html.ts'
 import {officialIn} from '../support/officials.ts'
 import {formOf, panelOf, pmqaOffice, texts} from '../support/pmqa.ts'
+import {pdfNamed} from '../support/stored-files.ts'
 import {convertible, pagesOf} from '../support/word.ts'
 
 type Office = Awaited<ReturnType<typeof pmqaOffice>>
@@ -178,6 +179,18 @@ test('a new year takes drafts and open actions from the last, and stands beside 
   t.is((await year.item('+1')).state, 'waived')
   const copied = await panelOf(hr, (await next.item('1.1')).address)
   t.deepEqual([copied.texts[0].text, copied.levels[0].points[0].is], [texts.approach, 'bare'])
+})
+
+test('an open action takes its evidence into the new year, and an answer does not', async (t) => {
+  const {hr, head, year, answer, open} = await pmqaOffice(t, 2569)
+  const {address} = await answer('1.1', [0, 1, 2])
+  const gap = {opportunity: 'ยังไม่ทบทวน', action: 'ทบทวนทิศทาง', ownerId: head.accountId, dueOn: '30/9/2572'}
+  await sent(t, hr, `${address}/pmqa/gap`, gap)
+  for (const item of [address, (await year.item('+1')).address])
+    t.is((await hr.upload(`${item}/file`, {title: 'ร่าง', onDay: '1/1/2569'}, pdfNamed('ร่างทิศทาง.pdf'))).status, 303)
+  const next = await open('pmqa', 2570, true)
+  t.regex((await hr.get((await next.item('+1')).address)).text, /ร่างทิศทาง\.pdf/)
+  t.notRegex((await hr.get((await next.item('1.1')).address)).text, /ร่างทิศทาง\.pdf/)
 })
 
 test('a year’s own file brings its own formula, and one that lacks it is told', async (t) => {

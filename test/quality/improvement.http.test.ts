@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {conclude, practice, score} from '../support/assessments.ts'
 import {auditOffice, type Staff} from '../support/audit-office.ts'
 import {read, send} from '../support/audit-plans.ts'
+import {pdfNamed} from '../support/stored-files.ts'
 
 const assessments = '/audit/quality/assessments'
 
@@ -67,6 +68,18 @@ test('what is still open goes on in the plan of the next assessment, with its ow
   t.like(before, {badge: {label: 'ยกไปแผนถัดไป'}, follow: null, plan: null})
   t.regex(before.followUps[0].words, /2570/)
   t.is((await read(chief, '/audit/quality/improvements')).total, 1)
+})
+
+test('an improvement that goes on in the next plan takes its evidence along', async (t) => {
+  const {chief, auditor, assess, action} = await improving(t)
+  await plan(t, chief, action, auditor.caller.actor.officialId ?? '')
+  await auditor.client.upload(
+    `${action}/follow-ups`,
+    {...followed, outcome: 'done', version: '2'},
+    pdfNamed('กฎบัตร.pdf'),
+  )
+  const [carried] = (await read(chief, await assess('2570', auditor, null))).actions
+  t.like((await read(chief, carried.href)).files, [{name: 'กฎบัตร.pdf'}])
 })
 
 test('cycles stand side by side, the change of each standard told', async (t) => {

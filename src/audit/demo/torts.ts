@@ -44,7 +44,7 @@ export async function torts(parts: Parts): Promise<void> {
         if (addDays(issuedOn, after) > today) break
         const version = String((await caseOf(work.db, work.ability, tort.id))?.version ?? 0)
         const files = kind === 'committee' ? [textFile('คำสั่งแต่งตั้งคณะกรรมการ.txt', form.letter ?? '')] : []
-        await recordStep(work, tort.id, kind, {...form, onDay: day(after), version}, files)
+        await recordStep(work, tort.id, kind, {...form, onDay: day(after), version}, {uploads: files, keys: parts.keys})
       }
     }
   })

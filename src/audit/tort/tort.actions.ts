@@ -5,6 +5,7 @@ import type {State, Upload} from '../../platform/http/context.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import {zodProblems} from '../../platform/http/zod-problems.ts'
 import {conflict, forbidden, invalidField, notFound} from '../../platform/refusal.ts'
+import type {Keys} from '../../platform/secrets.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {visibleAuditor} from '../auditor/auditor.store.ts'
@@ -59,8 +60,11 @@ export async function keepInSight(work: Work, finding: FindingTable): Promise<vo
   )
 }
 
-const attach = (work: Work, {unitId}: TortCaseTable, subjectId: string, uploads: readonly Upload[]) =>
-  attachAll(work, uploads, {subject: stepFiles, subjectId, unitId})
+/** The files of a step name who may be liable, so they are encrypted. */
+type StepFiles = {uploads: readonly Upload[]; keys: Keys}
+
+const attach = (work: Work, {unitId}: TortCaseTable, subjectId: string, {uploads, keys}: StepFiles) =>
+  attachAll(work, uploads, {subject: stepFiles, subjectId, unitId, sealWith: keys})
 
 /**
  * Records a step. Its form is read here, because what is valid depends on the steps before it.
@@ -71,7 +75,7 @@ export async function recordStep(
   findingId: string,
   kind: StepKind,
   body: State['body'],
-  uploads: readonly Upload[],
+  files: StepFiles,
 ): Promise<Attached> {
   const {finding, row: there, taken} = await held(work, findingId, 'keep', readForm(seenVersion, body).version)
   if (!possibleSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
@@ -81,7 +85,7 @@ export async function recordStep(
   const row = there ?? (await open(work, finding))
   const {id, said} = await steps.insert(work, {caseId: row.id, kind, ...given})
   await cases.change(work, row, {closedOn: kind === 'closed' ? given.onDay : null}, 'step-recorded', said)
-  return attach(work, row, id, uploads)
+  return attach(work, row, id, files)
 }
 
 /**
@@ -93,7 +97,7 @@ export async function correctStep(
   findingId: string,
   stepId: string,
   body: State['body'],
-  uploads: readonly Upload[],
+  files: StepFiles,
 ): Promise<Attached> {
   const {row, taken} = await held(work, findingId, 'keep', readForm(seenVersion, body).version)
   const at = taken.findIndex(({id}) => id === stepId)
@@ -104,10 +108,10 @@ export async function correctStep(
   const given = readForm(stepInput(step.kind, around), body, why.success ? [] : zodProblems(why.error))
   if (row.closedOn !== null && step.kind !== 'closed' && given.amount !== step.amount)
     throw invalidField('amount', 'tort.problem.closedAmount')
-  if (!differs(step, given) && uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
+  if (!differs(step, given) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
   const said = {...(await steps.update(work, step, given)), reason: readForm(withReason, body).reason}
   await cases.change(work, row, step.kind === 'closed' ? {closedOn: given.onDay} : {}, 'step-corrected', said)
-  return attach(work, row, stepId, uploads)
+  return attach(work, row, stepId, files)
 }
 
 /** Withdraws the last step, which stays to be read. Withdrawing the closing opens the case again. */

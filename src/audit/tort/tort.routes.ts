@@ -39,7 +39,7 @@ export function tortRoutes(router: Routes, parts: Parts): void {
     show: (ctx, given) => showNewStep(ctx, parts, given),
     submit: (ctx) =>
       change(ctx, parts, 'recorded', (work, id) =>
-        recordStep(work, id, kindOf(ctx), ctx.state.body, uploadsOf(ctx.state.uploads)),
+        recordStep(work, id, kindOf(ctx), ctx.state.body, {uploads: uploadsOf(ctx.state.uploads), keys: parts.keys}),
       ),
   })
   formRoute(router, {
@@ -47,7 +47,10 @@ export function tortRoutes(router: Routes, parts: Parts): void {
     show: (ctx, given) => showCorrection(ctx, parts, given),
     submit: (ctx) =>
       change(ctx, parts, 'corrected', (work, id) =>
-        correctStep(work, id, String(ctx.params.step), ctx.state.body, uploadsOf(ctx.state.uploads)),
+        correctStep(work, id, String(ctx.params.step), ctx.state.body, {
+          uploads: uploadsOf(ctx.state.uploads),
+          keys: parts.keys,
+        }),
       ),
   })
   formRoute(router, {

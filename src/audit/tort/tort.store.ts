@@ -67,6 +67,7 @@ export const tortRecords: Record<string, RecordKind> = {
   [stepFiles]: {
     label: 'tort.stepRecord',
     confidential: true,
+    isSecret: async () => true,
     readable: (db, ability) =>
       canSome(ability, 'confide', 'TortCase')
         ? db

@@ -1,4 +1,4 @@
-import {removeFile, storeFile} from '../../platform/files/index.ts'
+import {removeFile, type ShownFile, storeFile} from '../../platform/files/index.ts'
 import type {Upload} from '../../platform/http/context.ts'
 import {invalidField, notFound} from '../../platform/refusal.ts'
 import type {Keys} from '../../platform/secrets.ts'
@@ -34,13 +34,14 @@ export async function addPapers(
 export async function removePaper(
   work: Work,
   {meetingId, id, file}: {meetingId: string; id: string; file: string},
-  files: readonly {id: string; name: string}[],
+  files: readonly Pick<ShownFile, 'id' | 'name' | 'sealed'>[],
 ): Promise<void> {
   await agendaOf(work, meetingId)
   const row = await itemKept(work, meetingId, id, null)
   const paper = files.find((each) => each.id === file)
   if (!paper) throw notFound()
   await removeFile(work, file)
-  if (row.toldOn !== null)
-    await tellChange(work, row, {kind: 'paperWithdrawn', titleBefore: paper.name, titleAfter: row.title})
+  // the name of an encrypted paper is stored nowhere in plain text
+  const titleBefore = paper.sealed ? null : paper.name
+  if (row.toldOn !== null) await tellChange(work, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})
 }

@@ -36,7 +36,7 @@ export type KeeperRecusalTable = Recorded & {
 
 /**
  * A change that members are told of after the notice. `titleBefore` is the title as they knew it, or the name of a
- * paper that was withdrawn.
+ * paper that was withdrawn, unless that was encrypted.
  */
 export type AgendaChangeTable = Recorded & {
   id: string

@@ -62,10 +62,13 @@ export function meetingPage({file, minutes, unconfirmed, out, panels, history}: 
     now: row.state === 'open' ? nowOf(file, reader) : null,
     reply: own?.counts && asked ? replyOf(own, replies, address, t) : null,
     changes: changes.map((change) => ({
-      what: t(`agenda.change.${change.kind}`, {
-        before: change.titleBefore ?? '',
-        after: change.titleAfter ?? '',
-      }),
+      what: t(
+        `agenda.change.${change.kind === 'paperWithdrawn' && !change.titleBefore ? 'secretWithdrawn' : change.kind}`,
+        {
+          before: change.titleBefore ?? '',
+          after: change.titleAfter ?? '',
+        },
+      ),
       at: change.recordedAt,
     })),
     agenda: agendaOf(file, unconfirmed, keeps, reader),

@@ -81,6 +81,7 @@ export async function offerRecords(work: Work, parts: Parts, given: OfferInput):
       secrecy: secret ? 'secret' : 'open',
       concerned: JSON.stringify(await kind.concerned(work.db, subjectId)),
       note,
+      withFiles: kind.sharesFiles && given.withFiles ? 1 : null,
       state: 'waiting',
     } as const
     await allOffers.add(work, row, 'made', {subject, unitId, after: {name: committee.name}})

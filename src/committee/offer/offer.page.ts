@@ -79,9 +79,17 @@ export function offeringPage(of: Offering, given: Given, reader: MeetingReader) 
       max: 4000,
     },
   ]
+  if (kind.sharesFiles)
+    fields.push({
+      name: 'withFiles',
+      kind: 'checkbox',
+      label: 'offer.field.withFiles',
+      help: 'offer.field.withFilesHelp',
+      optional: true,
+    })
   const place = {
     title: t('offer.make.title'),
-    lead: t('offer.make.lead'),
+    lead: t(kind.sharesFiles ? 'offer.make.leadWithFiles' : 'offer.make.lead'),
     verb: t('offer.make.submit'),
     above: [],
     action: offersAddress,
@@ -89,7 +97,7 @@ export function offeringPage(of: Offering, given: Given, reader: MeetingReader) 
     hidden: [{name: 'subject', value: subject}],
   }
   return {
-    ...formPage(place, fields, given, t, {ids: id === null ? [] : [id]}),
+    ...formPage(place, fields, given, t, {ids: id === null ? [] : [id], withFiles: 'yes'}),
     tabsLabel: t('offer.make.title'),
     tabs: (kinds.length > 1 ? kinds : []).map(([name, {label}]) => ({
       label: t(label),

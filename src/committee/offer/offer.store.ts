@@ -16,6 +16,16 @@ export const allOffers = withEvents('agendaOffer', {
   untold: 'all',
 })
 
+export const openOffersOfSecretOrders = (db: Reader, orderIds: string[] | null): Promise<OfferTable[]> =>
+  db
+    .selectFrom('agendaOffer')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'agendaOffer.subjectId')
+    .selectAll('agendaOffer')
+    .where('agendaOffer.secrecy', '=', 'open')
+    .where('personnelOrder.secret', '=', 1)
+    .$if(orderIds !== null, (query) => query.where('agendaOffer.subjectId', 'in', orderIds ?? []))
+    .execute()
+
 const named = (db: Reader) =>
   db
     .selectFrom('agendaOffer')

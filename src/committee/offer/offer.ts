@@ -1,6 +1,6 @@
 // เรื่องที่เสนอเข้าที่ประชุม: records that other departments put before a committee and its secretary takes up.
 import {z} from 'zod'
-import {choice, optionalText, requiredText, ticked} from '../../platform/http/fields.ts'
+import {choice, flag, optionalText, requiredText, ticked} from '../../platform/http/fields.ts'
 import type {Concerned, OfferKind, Slice} from '../../platform/slice.ts'
 import {parts} from '../agenda/agenda-item.ts'
 import {meetingsAddress} from '../meeting/meeting.ts'
@@ -23,6 +23,7 @@ export const offerForm = z.object({
   ids: ticked(),
   committeeId: requiredText(26),
   note: optionalText(4000),
+  withFiles: flag().optional(),
 })
 export type OfferInput = z.output<typeof offerForm>
 

@@ -23,6 +23,8 @@ export type OfferTable = Recorded & {
   background: string | null
   proposal: string | null
   secrecy: string
+  /** 1 if the record's attachments become papers of the item. */
+  withFiles: number | null
   concerned: string
   note: string | null
   state: OfferState

@@ -50,6 +50,7 @@ export const proposals = noun('decorationProposal', {
     abilities({allow, has, units}) {
       const hr = ['hr-head', 'hr-officer'] as const
       if (has(...hr)) allow(['read', 'keep'], 'DecorationProposal', {unitId: {$in: units(...hr)}})
+      if (has(...hr)) allow('read', 'Reading', {type: 'development.decoration.exported'})
       if (has('agency-hr-clerk')) allow('read', 'DecorationProposal', {unitId: {$in: units('agency-hr-clerk')}})
     },
     pages: async () => (await import('./decoration.routes.ts')).decorationRoutes,

@@ -1,11 +1,12 @@
 // What is done at one item: its answer, an action for its gap, and both as a new year takes them over.
+import {copyFiles, filesOfRecord} from '../../platform/files/index.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {conflict, invalid, invalidField, notFound, type Problem} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
-import {items} from '../duty.store.ts'
-import type {ItemTable} from '../duty.ts'
+import {evidence, evidenceOf, items} from '../duty.store.ts'
+import {evidenceSubject, type ItemTable} from '../duty.ts'
 import {addEvidence} from '../evidence/evidence.actions.ts'
 import {drawLive} from '../evidence/live.ts'
 import {addItem, finishItem, heldItem, reopenItem, waiveItem} from '../item/item.actions.ts'
@@ -82,15 +83,25 @@ export async function planGap(work: Work, itemId: string, {opportunity, action, 
   return id
 }
 
-/** An action that is not done moves on with its own day; one that is settled stays behind. */
-async function carryOn(work: Work, from: ItemTable, to: ItemTable, year: number): Promise<void> {
+/** An action that is not done moves on with its own day and its evidence so far; one that is settled stays behind. */
+async function carryOn(work: Work, {keys}: Parts, from: ItemTable, to: ItemTable, year: number): Promise<void> {
   if (from.state !== 'open') return items.remove(work, to, 'pmqa-settled')
   await items.change(work, to, {dueOn: from.dueOn})
+  for (const {id, form, title, url, page, fiscalYear, onDay, withdrawnOn} of await evidenceOf(
+    work.db,
+    'itemId',
+    from.id,
+  )) {
+    if (withdrawnOn !== null) continue
+    const copy = {form, title, url, page, fiscalYear, onDay, itemId: to.id, dutyId: to.dutyId}
+    const owner = {subject: evidenceSubject, subjectId: await evidence.add(work, copy, 'evidenced'), unitId: to.unitId}
+    await copyFiles(work, keys, await filesOfRecord(work.db, evidenceSubject, id), owner)
+  }
   await waiveItem(work, from.id, null, thai('pmqa.carried', {year}))
 }
 
 /** Last year's profile and answers are drafts: no check point counts before it has this year's evidence. */
-export const copyYear: NonNullable<WorkOfKind['copy']> = async (work, years, pairs) => {
+export const copyYear: NonNullable<WorkOfKind['copy']> = async (work, years, pairs, parts) => {
   const [last] = await standingsOf(work.db, [years.from])
   const ofYear = {dutyId: years.to.id, unitId: years.to.unitId}
   const profile = Object.fromEntries(profileParts.map((part) => [part, last?.assessment?.[part] ?? null]))
@@ -106,5 +117,5 @@ export const copyYear: NonNullable<WorkOfKind['copy']> = async (work, years, pai
     return [{...ofYear, itemId: to.id, approach, deployment, outcome, ties, claims}]
   })
   await answers.addAll(work, copies, 'pmqa-copied')
-  for (const {from, to} of pairs) if (gapOf(from)) await carryOn(work, from, to, years.to.fiscalYear)
+  for (const {from, to} of pairs) if (gapOf(from)) await carryOn(work, parts, from, to, years.to.fiscalYear)
 }

@@ -47,7 +47,7 @@ export async function openDuty(work: Work, parts: Parts, {copy, ...given}: NewDu
     const was = before.get(to.code)
     return was ? [{from: was, to}] : []
   })
-  await works[kind]?.copy?.(work, {from, to: duty}, pairs)
+  await works[kind]?.copy?.(work, {from, to: duty}, pairs, parts)
   return duty.id
 }
 

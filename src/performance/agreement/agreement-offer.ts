@@ -21,4 +21,5 @@ export const offeredAgreements: OfferKind = {
   },
   // targets belong to the office and to nobody personally, so its head may take part in the discussion
   concerned: async () => [],
+  sharesFiles: true,
 }

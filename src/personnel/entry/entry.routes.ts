@@ -12,6 +12,7 @@ import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {answerOf, asksOf} from '../owner/asks-answered.ts'
 import {answerByCorrection} from '../owner/owner.actions.ts'
+import {copyEvidence} from '../owner/request-files.ts'
 import {
   correctEntry,
   endEntry,
@@ -119,8 +120,10 @@ async function change(ctx: Ctx, parts: Parts, said: string, act: Act): Promise<D
   const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: parts.keys}
   let answers = false
   const location = await inWork(parts, callerOf(ctx), async (work) => {
-    await act(work, {officialId: row.id, kind}, sent, String(ctx.params.entry ?? ''))
+    const addedId = await act(work, {officialId: row.id, kind}, sent, String(ctx.params.entry ?? ''))
     answers = await answerByCorrection(work, row.id, answerOf(ctx))
+    if (answers && said !== 'removal')
+      await copyEvidence(work, parts.keys, answerOf(ctx).requestId ?? '', kind, String(ctx.params.entry ?? addedId))
     return entriesAddress(row.id, kind)
   })
   return {location, said: {key: answers ? 'entry.owner.saidCorrected' : `entry.said.${said}`}}

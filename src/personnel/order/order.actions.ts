@@ -94,11 +94,17 @@ export async function issueOrder(work: Work, parts: Parts, id: string, given: Is
 }
 
 /** Attaches the scan of a signed order. @throws Refusal not-found, forbidden; invalid for other kinds of file */
-export async function attachToOrder(work: Work, id: string, {name, bytes}: Pick<Upload, 'name' | 'bytes'>) {
-  const {unitId, kind} = await orders.held(work, id, 'draft', null)
+export async function attachToOrder(
+  work: Work,
+  {keys}: Pick<Parts, 'keys'>,
+  id: string,
+  {name, bytes}: Pick<Upload, 'name' | 'bytes'>,
+) {
+  const {unitId, kind, secret} = await orders.held(work, id, 'draft', null)
   if (isDiscipline(kind)) throw conflict('order.problem.ofDiscipline')
   const kinds = ['pdf', 'jpg', 'png'] as const
-  await storeFile(work, {subject: 'Order', subjectId: id, unitId, name, bytes, kinds, field: 'file'})
+  const owner = {subject: 'Order', subjectId: id, unitId, ...(secret === 1 && {sealWith: keys})}
+  await storeFile(work, {...owner, name, bytes, kinds, field: 'file'})
 }
 
 /**

@@ -57,7 +57,7 @@ export function orderRoutes(router: Routes, parts: Parts): void {
 async function attachScan(ctx: Ctx, parts: Parts): Promise<Done> {
   const [file] = ctx.state.uploads.filter(({field}) => field === 'file')
   if (!file) throw invalidField('file', 'form.required')
-  return change(ctx, parts, 'scanned', (work, id) => attachToOrder(work, id, file))
+  return change(ctx, parts, 'scanned', (work, id) => attachToOrder(work, parts, id, file))
 }
 
 /** The order at this address, if this reader may see it. @throws Refusal not-found */

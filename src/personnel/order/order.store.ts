@@ -24,7 +24,12 @@ export const orders = noun('personnelOrder', {
       .execute()
     return new Map(rows.map((row) => [row.id, writtenOrder(row) ?? row.subject]))
   },
-  page: {label: 'order.one', table: 'personnel_order', href: orderAddress},
+  page: {
+    label: 'order.one',
+    table: 'personnel_order',
+    href: orderAddress,
+    isSecret: async ({db}, id): Promise<boolean> => (await orderById(db, id))?.secret === 1,
+  },
   as: {
     kind: 'orderKind',
     subject: 'orderSubject',

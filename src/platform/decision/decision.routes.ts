@@ -34,6 +34,7 @@ import {letterheadOf, officeNames} from './office-names.ts'
 import type {PaperKind} from './paper.ts'
 import {paperForm, recallForm, scans} from './paper-form.page.ts'
 import {printPage} from './print.page.ts'
+import {isSecretPaper} from './secret-paper.ts'
 
 const one = `${decisionsAddress}/:id`
 
@@ -161,6 +162,7 @@ async function recordPaper(ctx: Ctx, parts: Parts): Promise<Done> {
       unitId: decision.unitId,
       kinds: scans,
       field: 'scan',
+      ...((await isSecretPaper({db: work.db, slices: parts.slices}, decision)) && {sealWith: parts.keys}),
     })
     return decisionAddress(id)
   })

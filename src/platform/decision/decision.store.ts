@@ -28,6 +28,9 @@ export const readableIds = (db: Reader, ability: Ability) =>
       ]),
     )
 
+export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> =>
+  db.selectFrom('decision').selectAll().where('id', '=', id).executeTakeFirst()
+
 /** The paper, if the reader may know of it; `readable` says whether he may read its content too. */
 export async function knownDecision(
   db: Reader,

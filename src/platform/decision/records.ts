@@ -1,8 +1,10 @@
 // Whoever may read a paper may read its events and its scans.
+
 import {canSome} from '../access/ability.ts'
 import type {RecordKind} from '../slice.ts'
-import {decisionTitles, readableIds} from './decision.store.ts'
+import {decisionById, decisionTitles, readableIds} from './decision.store.ts'
 import {decisionAddress} from './decision.ts'
+import {isSecretPaper} from './secret-paper.ts'
 
 export const records: Record<string, RecordKind> = {
   Decision: {
@@ -15,5 +17,9 @@ export const records: Record<string, RecordKind> = {
     href: decisionAddress,
     names: decisionTitles,
     confidential: true,
+    async isSecret(parts, id) {
+      const decision = await decisionById(parts.db, id)
+      return decision !== undefined && isSecretPaper(parts, decision)
+    },
   },
 }

@@ -33,6 +33,8 @@ export type NewFile = {
   sealWith?: Pick<Keys, 'file'>
   /** The instant after which a nightly job deletes the file. */
   expiresAt?: string
+  /** A copy still says who attached the original, and when. */
+  copyOf?: Pick<FileTable, 'storedBy' | 'storedByName' | 'storedAt'>
   /** The name of the form field it was sent in, for a refusal. */
   field?: string
 }
@@ -61,6 +63,7 @@ export async function storeFile(work: Work, file: NewFile): Promise<string> {
     storedBy: work.actor.accountId,
     storedByName: work.actor.name,
     storedAt: work.now,
+    ...file.copyOf,
     expiresAt,
   }
   await addFile(work.db, row)
@@ -113,10 +116,13 @@ function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): 
   }
 }
 
+/** The stored content of a file is incomplete or was changed. */
+export class DamagedFile extends Error {}
+
 /**
  * The content of a file, chunk by chunk. The last chunk is given out only when the hash of all of them is right, so a
  * file that was changed or cut short in the database never arrives complete.
- * @throws Refusal not-found; conflict: its key is lost; Error when the content is not what was stored
+ * @throws Refusal not-found; conflict: its key is lost; DamagedFile when the content is not what was stored
  */
 export async function* fileContent({db, keys}: Pick<Parts, 'db' | 'keys'>, id: string): AsyncGenerator<Buffer> {
   const file = await fileById(db, id)
@@ -124,10 +130,10 @@ export async function* fileContent({db, keys}: Pick<Parts, 'db' | 'keys'>, id: s
   const sha256 = createHash('sha256')
   for (let position = 0; position < file.chunks; position++) {
     const stored = await chunkOf(db, id, position)
-    if (!stored) throw new Error(`file ${id} lacks chunk ${position}`)
+    if (!stored) throw new DamagedFile(`file ${id} lacks chunk ${position}`)
     sha256.update(stored)
     if (position === file.chunks - 1 && sha256.digest('hex') !== file.sha256)
-      throw new Error(`file ${id} is not what was stored`)
+      throw new DamagedFile(`file ${id} is not what was stored`)
     const bytes = file.sealed ? opened(keys, placeOf(id, position), stored) : stored
     if (!bytes) throw conflict('file.keyLost')
     if (file.sealed) release(stored)

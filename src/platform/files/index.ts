@@ -4,13 +4,16 @@ import type {Slice} from '../slice.ts'
 import {inWork} from '../work.ts'
 import {forgetFiles} from './file.actions.ts'
 import {expiredFiles} from './file.store.ts'
+import {sealStoredFiles} from './seal-files.ts'
 
 export {type Attached, attachAll, saidOf, uploadsFrom, uploadsOf} from './attachments.ts'
+export {copyFiles} from './copy-files.ts'
 export {fileContent, fileName, type NewFile, removeFile, storeFile, wholeFile} from './file.actions.ts'
 export {fileSize, filesFor, filesForMany, type ShownFile} from './file.page.ts'
 export {fileById, filesOfRecord, filesOfRecords} from './file.store.ts'
 export {acceptedFiles, type FileKind, tidyName} from './file-kind.ts'
 export {type GrowingFile, growFile, keepFile} from './grow-file.ts'
+export {sealFiles} from './seal-files.ts'
 export {sendFile} from './send-file.ts'
 
 const atOnce = 50
@@ -30,5 +33,5 @@ const forget: JobRunner = async (parts, {caller, signal}) => {
 export const files: Slice = {
   name: 'files',
   pages: {under: ['files'], read: async () => (await import('./file.routes.ts')).fileRoutes},
-  jobs: {'files.forget': unlessCopiesHeld(forget)},
+  jobs: {'files.forget': unlessCopiesHeld(forget), 'files.seal': sealStoredFiles},
 }

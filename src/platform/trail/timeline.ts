@@ -42,7 +42,7 @@ export async function timelineFor(
   const {routine = []} = kind ?? {}
   const eventsOf = keptEvents(ability, subject, () => {
     const readable = readableOf(parts.db, ability, kind)
-    return readable && eventsOfRecords(subject, readable, routine)
+    return readable && eventsOfRecords(ability, subject, readable, routine)
   })
   if (!kind || !eventsOf) return {events: [], all: null}
   const found = await eventsOf(parts.db, subjectId)

@@ -1,10 +1,13 @@
 // Finds the newest events that a reader may see, without going through everybody else's.
+
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
+import type {Ability} from '../access/ability.ts'
 import type {Database, Reader} from '../db/database.ts'
 import {keptQuery} from '../db/kept-query.ts'
+import {namesSealedFile, payloadOf} from './file-names.store.ts'
 import type {Reached} from './reach.store.ts'
+import {unlessOthersReading} from './readings.store.ts'
 import type {EventTable} from './tables.ts'
-import type {Payload} from './trail.store.ts'
 
 /** Limits events to one account, one type, or a period; `from` and `until` are instants, `until` not included. */
 export type EventFilter = {
@@ -22,6 +25,7 @@ type Events = SelectQueryBuilder<Database, 'event', object>
  */
 export async function eventsReached(
   db: Reader,
+  ability: Ability,
   reached: Reached[],
   filter: EventFilter,
   before: string | null,
@@ -29,9 +33,10 @@ export async function eventsReached(
 ): Promise<EventTable[]> {
   const few = reached.flatMap(({subject, few}) => (few && few.length > 0 ? [{subject, ids: few}] : []))
   const many = reached.filter((each) => each.few === null)
+  const events = narrowed(db, filter, before).where(unlessOthersReading(ability))
   const found = await Promise.all([
-    few.length > 0 ? byRecords(db, filter, before, few, limit) : [],
-    many.length > 0 ? backThroughTime(ofType(narrowed(db, filter, before), filter), many, limit) : [],
+    few.length > 0 ? byRecords(events, filter, few, limit) : [],
+    many.length > 0 ? backThroughTime(ofType(events, filter), many, limit) : [],
   ])
   return found
     .flat()
@@ -76,13 +81,12 @@ const dayLater = (instant: string) => new Date(Date.parse(instant) + 86_400_000)
  * all records; filtered by type there, through all events of that type.
  */
 const byRecords = (
-  db: Reader,
+  events: Events,
   filter: EventFilter,
-  before: string | null,
   few: {subject: string; ids: string[]}[],
   limit: number,
 ): Promise<EventTable[]> =>
-  narrowed(db, filter, before)
+  events
     .$if(filter.type !== undefined, (query) => query.where(sql`coalesce(event.type, '')`, '=', filter.type ?? ''))
     .where((where) =>
       where.or(few.map(({subject, ids}) => where.and([where('subject', '=', subject), where('subjectId', 'in', ids)]))),
@@ -105,18 +109,19 @@ function backThroughTime(query: Events, many: Reached[], limit: number): Promise
 }
 
 /** An event with its payload, if its record is readable. */
-export async function eventReached(db: Reader, id: string, readable: Expression<string>) {
+export async function eventReached(db: Reader, ability: Ability, id: string, readable: Expression<string>) {
   const row = await db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .selectAll('event')
-    .select('eventPayload.body')
+    .select(['eventPayload.body', namesSealedFile])
     .where('event.id', '=', id)
     .where('event.subjectId', 'in', readable)
+    .where(unlessOthersReading(ability))
     .executeTakeFirst()
   if (!row) return null
-  const {body, ...event} = row
-  return {event, payload: body === null ? null : (JSON.parse(body) as Payload)}
+  const {body, isSealed, ...event} = row
+  return {event, payload: payloadOf(body, isSealed)}
 }
 
 export const subjectOfEvent = (db: Reader, id: string) =>
@@ -126,25 +131,23 @@ export const subjectOfEvent = (db: Reader, id: string) =>
 export const mostOfRecord = 21
 
 /** Finds the newest events of a record with their payloads, if it is readable. `but`: types that are passed over. */
-export function eventsOfRecords(subject: string, readable: Expression<string>, but: string[]) {
+export function eventsOfRecords(ability: Ability, subject: string, readable: Expression<string>, but: string[]) {
   const newest = keptQuery((db, {id}: {id: string}) =>
     db
       .selectFrom('event')
       .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
       .selectAll('event')
-      .select('eventPayload.body')
+      .select(['eventPayload.body', namesSealedFile])
       .where('event.subject', '=', subject)
       .where('event.subjectId', '=', id)
       .where('event.subjectId', 'in', readable)
+      .where(unlessOthersReading(ability))
       .$if(but.length > 0, (query) => query.where('event.type', 'not in', but))
       .orderBy('event.id', 'desc')
       .limit(sql.lit(mostOfRecord)),
   )
   return async (db: Reader, id: string) =>
-    (await newest(db, {id})).map(({body, ...event}) => ({
-      event,
-      payload: body === null ? null : (JSON.parse(body) as Payload),
-    }))
+    (await newest(db, {id})).map(({body, isSealed, ...event}) => ({event, payload: payloadOf(body, isSealed)}))
 }
 
 /** Which of these ids belong to readable records with a history, in one query for all kinds. */

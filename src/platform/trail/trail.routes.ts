@@ -25,7 +25,7 @@ async function listEvents(ctx: Ctx, parts: Parts): Promise<void> {
   const before = readBefore(ctx.query.before)
   const kinds = recordKinds(parts)
   const reached = await reachFor(parts, ctx, filter)
-  const found = await eventsReached(parts.db, reached, eventFilter(filter), before, pageSize + 1)
+  const found = await eventsReached(parts.db, caller.ability, reached, eventFilter(filter), before, pageSize + 1)
   const events = found.slice(0, pageSize)
   const names = await namesOf(parts, kinds, events, ctx)
   // all of them were looked at already, unless only one kind was asked for
@@ -81,7 +81,7 @@ async function showEvent(ctx: Ctx, parts: Parts): Promise<void> {
   const kinds = recordKinds(parts)
   const kind = kinds.get((await subjectOfEvent(parts.db, id))?.subject ?? '')
   const readable = readableOf(parts.db, caller.ability, kind)
-  const found = readable && (await eventReached(parts.db, id, readable))
+  const found = readable && (await eventReached(parts.db, caller.ability, id, readable))
   if (!kind || !found) throw notFound()
   const {event, payload} = found
   const mentioned = await namesIn(parts.db, kinds, caller.ability, [payload], lang)

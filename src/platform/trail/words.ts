@@ -38,6 +38,12 @@ export function eventTypes(kinds: Iterable<Pick<RecordKind, 'personal' | 'event'
   return [...told, ...untold.flatMap((event) => everyday.map((verb) => `${event}.${verb}`))]
 }
 
+const readingVerbs =
+  /[.-](viewed|revealed|downloaded|exported|printed|found-by-person|complainant-opened)$|(paper\.|answers-|file-)read$/
+
+/** The event types which say that somebody looked at something or took a copy of it. */
+export const readingTypes = once(() => [...known().types].filter((type) => readingVerbs.test(type)))
+
 /** What can happen to any kind of record needs words only for the record: its message `one`. */
 const everyday = ['added', 'changed', 'removed']
 

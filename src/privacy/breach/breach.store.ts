@@ -19,6 +19,9 @@ export const breaches = noun('dataBreach', {
       allow(['know', 'read', 'keep'], breachSubject, {unitId: {$in: provinces('privacy-officer', 'head-of-office')}})
       allow(['know', 'read'], breachSubject, {unitId: {$in: provinces('governor')}})
       allow('know', breachSubject, {unitId: {$in: provinces('hr-head')}})
+      // an extract of the trail has to show them who looked at the officials that they may read
+      if (has('privacy-officer', 'head-of-office'))
+        allow('read', 'Reading', {subject: {$in: [breachSubject, 'Unit', 'Official', 'OfficialEntry']}})
       if (has('administrator')) allow('know', breachSubject)
     },
   },

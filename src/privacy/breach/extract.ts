@@ -24,7 +24,7 @@ export async function extractOf(parts: Parts, {actor, ability}: Pick<Caller, 'ac
   const t = translator('th')
   const reached = (await reachOf(parts, ability)).filter(({subject}) => subjects.has(subject))
   const filter = eventFilter({from, to, subject: null, id: null, type: null, account: null})
-  const events = await eventsReached(parts.db, reached, filter, null, most + 1)
+  const events = await eventsReached(parts.db, ability, reached, filter, null, most + 1)
   if (events.length === 0) throw invalidField('from', 'dataBreach.problem.noEvents')
   if (events.length > most) throw invalidField('from', 'dataBreach.problem.manyEvents', {most})
   const rows = events

@@ -26,6 +26,7 @@ export const requests = noun('dataRequest', {
       const keepers = provinces('privacy-officer', 'head-of-office')
       allow(['know', 'read', 'record', 'answer'], requestSubject, {unitId: {$in: keepers}})
       allow('redate', requestSubject, {unitId: {$in: keepers}, channel: 'letter'})
+      if (keepers.length > 0) allow('read', 'Reading', {subject: requestSubject})
       const letters = {unitId: {$in: provinces('hr-head')}, channel: 'letter', officialId: {$ne: null}}
       allow(['know', 'copy'], requestSubject, letters)
       allow('answer', requestSubject, {...letters, kind: 'correct'})

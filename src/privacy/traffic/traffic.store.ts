@@ -17,6 +17,8 @@ export const logs = noun('trafficLog', {
     words: 'traffic',
     abilities({allow, provinces, actor}) {
       if (hasRole(actor, 'administrator')) allow('take', logSubject)
+      // the log is read only by those who watch over who takes it
+      allow('read', 'Reading', {subject: logSubject})
       allow('read', logSubject, {unitId: {$in: provinces('privacy-officer', 'governor', 'head-of-office')}})
     },
   },

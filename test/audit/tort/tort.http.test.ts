@@ -5,6 +5,7 @@ import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
 import {auditedAgency} from '../../support/follow-up.ts'
 import {officialIn} from '../../support/officials.ts'
 import {letter, step, upload, versionAt} from '../../support/others.ts'
+import {isStoredPlain} from '../../support/stored-files.ts'
 
 const persons = 'นายสมมุติ ต้องชดใช้'
 
@@ -64,6 +65,7 @@ test('who may be liable is seen by the governor, the head and the auditor in cha
   const form = `${tort}/steps/new/sent`
   const fields = {onDay: '7/12/2569', letter: 'มห 1/5', version: await versionAt(auditor, form)}
   t.is((await upload(auditor, form, fields, 'สำนวน.txt')).status, 303)
+  t.false(await isStoredPlain(parts, 'สำนวน'))
   const [sent, ruling] = (await read(auditor, tort)).steps
   const {id} = await parts.db.selectFrom('tortCase').select('id').executeTakeFirstOrThrow()
   const pages = [

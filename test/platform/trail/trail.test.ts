@@ -17,7 +17,7 @@ async function seen(parts: Parts, {caller}: TestPerson, size = 1000) {
   const reached = await reachOf(parts, caller.ability)
   const found: {id: string; subject: string; subjectId: string}[] = []
   for (let before: string | null = null; ; ) {
-    const some = await eventsReached(parts.db, reached, {}, before, size)
+    const some = await eventsReached(parts.db, caller.ability, reached, {}, before, size)
     found.push(...some)
     const last = some.at(-1)
     if (!last || some.length < size) return found
@@ -65,7 +65,7 @@ test('a rare type of event is found by its index, not on a way through the whole
   for (let round = 0; round < 5; round++) await happen(parts, reader, many)
   const reached = await reachOf(parts, reader.caller.ability)
   const watched = watch(parts.db)
-  const events = await eventsReached(watched.db, reached, {type}, null, 50)
+  const events = await eventsReached(watched.db, reader.caller.ability, reached, {type}, null, 50)
   t.deepEqual(
     events.map(({subjectId}) => subjectId),
     [many[1], many[0], note],
@@ -103,7 +103,7 @@ test('how many questions a page of the trail asks does not grow with what there 
       },
       transformResult: async ({result}) => result,
     })
-    await eventsReached(db, await reachOf({...parts, db}, reader.caller.ability), {}, null, 50)
+    await eventsReached(db, reader.caller.ability, await reachOf({...parts, db}, reader.caller.ability), {}, null, 50)
     return count
   }
   await happen(parts, reader, await makePapers(parts, reader, 1))

@@ -1,4 +1,5 @@
 // Corrects what was recorded from a paper and is in force already: its heading, or one of its lines.
+
 import {planJob} from '../../../platform/jobs/index.ts'
 import {citeAnew} from '../../../platform/mandate/index.ts'
 import {conflict, forbidden, invalid, invalidField, notFound} from '../../../platform/refusal.ts'
@@ -15,6 +16,7 @@ import {linesOf, markLines, officialsByIds, orderById, orderLines, orders} from 
 import {applyOrdersJob, givesPower, undoes, writtenOrder} from '../order.ts'
 import {restingOnRenewals} from '../renewal/renewal.actions.ts'
 import {renewalOf} from '../renewal/renewal.ts'
+import {sealScans} from '../secret-scans.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {isCorrectable, type Reasoned} from './correction.ts'
 import {type Redo, redo} from './redo.actions.ts'
@@ -45,6 +47,7 @@ export async function correctHeading(work: Work, parts: Parts, id: string, given
   if (order.issuer !== next.issuer || writtenOrder(order) !== writtenOrder(next))
     await renumber(work, parts, order, next)
   await orders.change(work, order, changes, 'heading-changed', {reason})
+  if (heading.secret) await sealScans(work, parts.keys, order)
   await citeAnew(work, id, citedAs(next))
   if (waits) await markLines(work.db, id, null)
   const lines = await linesConcerned(work, order, next)

@@ -1,4 +1,5 @@
 // Begins an order, changes its heading, or discards it, while it is a draft.
+
 import {withdrawReturned} from '../../../platform/decision/index.ts'
 import {conflict, forbidden, invalidField} from '../../../platform/refusal.ts'
 import {freeOutsideNumber, keepOutsideNumber} from '../../../platform/register/index.ts'
@@ -8,6 +9,7 @@ import {storedAnswer} from '../line/line.ts'
 import {draftOf, isAboutOneself} from '../order.actions.ts'
 import {orders} from '../order.store.ts'
 import {isDiscipline, type OrderKind, undoes} from '../order.ts'
+import {sealScans} from '../secret-scans.ts'
 import type {OrderTable} from '../tables.ts'
 import type {NewOrder, OrderDiscard, OrderHeading, RecordedOrder} from './draft.ts'
 
@@ -106,6 +108,7 @@ export async function changeHeading(work: Work, parts: Parts, id: string, given:
   }
   if (order.origin === 'recorded') await renumber(work, parts, order, {...order, ...changes})
   await orders.change(work, order, changes, 'heading-changed')
+  if (heading.secret) await sealScans(work, parts.keys, order)
 }
 
 /** Keeps the number of a recorded order as its heading now has it. */

@@ -39,6 +39,7 @@ export const offeredOrders: OfferKind = {
     })
   },
   concerned: peopleInOrder,
+  sharesFiles: true,
 }
 
 /** Orders that are not issued yet, latest first. */

@@ -1,0 +1,10 @@
+import type {Reader} from '../db/database.ts'
+import type {Slice} from '../slice.ts'
+
+/** What a kind of record says about its files. */
+export type FileRules = {
+  /** Downloads of its files are recorded in the trail. */
+  confidential?: true
+  /** Whether this record's files must be encrypted. The job `files.seal` encrypts those that were stored plain. */
+  isSecret?(parts: {db: Reader; slices: Slice[]}, id: string): Promise<boolean>
+}
