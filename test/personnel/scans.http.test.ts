@@ -33,6 +33,22 @@ test('the scans of a secret order are encrypted, also those attached before it b
   t.notRegex(JSON.stringify(history), /\.pdf/)
 })
 
+test('a recorded order that is corrected to secret has its scans encrypted', async (t) => {
+  const {parts, hr, official} = await register(t)
+  const paper = {issuer: 'กระทรวงมหาดไทย', number: '12/2570', orderedOn: '5/1/2570', signedByName: 'นายปลัด กระทรวง'}
+  const heading = {...draft, ...paper, signedByPost: 'ปลัดกระทรวงมหาดไทย'}
+  const order = await send(t, hr, '/personnel/orders/recorded', heading)
+  await send(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา.pdf', 'file'))
+  const seen = async () => {
+    const {version} = await parts.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+    return {version: String(version)}
+  }
+  await send(t, hr, `${order}/enforcement`, await seen())
+  await send(t, hr, `${order}/correction`, {...heading, ...(await seen()), secret: 'yes', reason: 'ต้นฉบับประทับลับ'})
+  t.false(await isStoredPlain(parts, 'สำเนา'))
+})
+
 test('the scan of a secret paper that was signed with a pen is encrypted', async (t) => {
   const {parts, holder, hr, official} = await register(t)
   const governor = await holder('governor')

@@ -48,6 +48,7 @@ const untold: Reasons = {
   'is told as the number of lines of an order that were keyed': 'keyedLine.*',
   'is encrypted': 'permissionRequest.contactSealed',
   'is known when the last piece of a new file is written': 'file.sha256',
+  'is left out for an encrypted file, whose event has no name': 'file.name file.sealed',
   'would tell the whole committee whom a secret matter concerns': 'agendaOffer.concerned',
   'is about a file that is deleted after some days': 'import.*',
 }
