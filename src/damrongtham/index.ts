@@ -69,7 +69,21 @@ export const damrongtham: Slice = {
     ),
   },
   ties: handedOverTies,
-  abilities: handedOverAbilities,
+  abilities(define) {
+    handedOverAbilities(define)
+    if (!define.has('centre-head', 'centre-officer')) return
+    const subjects = [
+      matterSubject,
+      'MatterNote',
+      link.linkSubject,
+      'LinkEntry',
+      'ConsumerDispute',
+      'SiteVisit',
+      'Outing',
+    ]
+    define.allow('read', 'Reading', {subject: {$in: subjects}})
+    define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
+  },
   calendar: {deadline: plainDeadline},
   discreet: true,
   tiles: link.linkTiles,
