@@ -46,6 +46,7 @@ export const performance: Slice = {
   offers: {Agreement: offeredAgreements},
   calendar: {entries: later(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
+  monday: later(async () => (await import('./dashboard/monday.ts')).mondayNews),
   jobs: {
     [makeFormsJob]: later(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
     [followJob]: later(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),

@@ -53,6 +53,40 @@ test('the report is signed with its four forms, names who did not send, and is s
   t.is(await live('control-report', 2570), null)
 })
 
+test('a head sends only the rows that he saw', async (t) => {
+  const {call, send, parts} = await officeOf(t)
+  const {head, own, write} = (await call()).first
+  await write()
+  const rowAddress = async () =>
+    `${own}/rows/${(await parts.db.selectFrom('controlRow').select('id').orderBy('id', 'desc').execute())[0]?.id}`
+  const changes = {
+    added: () => send(head, `${own}/rows/new`, {...row, risk: 'แถวที่เพิ่มภายหลัง'}),
+    changed: async () => send(head, await rowAddress(), {...row, risk: 'แถวที่แก้ภายหลัง'}),
+    removed: async () => send(head, `${await rowAddress()}/removal`),
+  }
+  for (const [name, change] of Object.entries(changes)) {
+    const version = /name="version" value="(\d+)"/.exec((await head.client.get(`${own}/submission`)).text)?.[1] ?? ''
+    await change()
+    t.is((await head.client.post(`${own}/submission`, {version})).status, 409, name)
+  }
+  await send(head, `${own}/submission`)
+})
+
+test('the Monday page names the agencies whose assessment is late', async (t) => {
+  const {call, governor} = await officeOf(t)
+  const {first} = await call()
+  await first.write()
+  await first.submit()
+  const late = (await pageOf(governor, '/monday')).parts[1].items.map(({label}: {label: string}) => label)
+  t.deepEqual(
+    late.sort(),
+    agencyNames
+      .slice(1)
+      .map((name) => `ปค.4 และ ปค.5: ${name}`)
+      .sort(),
+  )
+})
+
 test('the governor is told first that the auditors found the control inadequate', async (t) => {
   const {call, secretary, send, decide, auditor, chief, governor} = await officeOf(t)
   const {report, reviewed} = await call()

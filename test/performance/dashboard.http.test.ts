@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {wordType} from '../../src/platform/documents/index.ts'
+import {newId} from '../../src/platform/ids.ts'
 import {agreementRow, indicatorRow, resultRow} from '../support/agreement-rows.ts'
 import {type Client, serve, testParts} from '../support/app.ts'
 import {htmlProblems} from '../support/html.ts'
@@ -75,6 +76,59 @@ test('the governor sees how each indicator stands, what endangers the score most
     t.deepEqual(await htmlProblems(text), [])
   }
   t.is((await governor.get('/agreements/dashboard?year=2565')).status, 200, 'a year without agreements says so')
+})
+
+type Tile = {value: string; tone: string; note: string | null}
+
+const tilesFor = async (reader: Client, query = ''): Promise<Tile[]> =>
+  (await reader.getJson(`/agreements/dashboard${query}`)).json().shown.tiles
+
+test('an indicator whose next report is late stays as weak as it was last reported', async (t) => {
+  const {as, parts} = await house(t)
+  const governor = await as({roles: ['governor']})
+  t.like(await tilesFor(governor), [{tone: 'neutral'}, {value: '1'}, {value: '2', tone: 'attention'}])
+  parts.clock.today = () => '2027-04-20'
+  t.like(await tilesFor(governor), [
+    {tone: 'neutral'},
+    {value: '4', tone: 'attention'},
+    {value: '2', tone: 'attention', note: 'ตามผลล่าสุดของ 3 จาก 4 ตัวชี้วัด'},
+  ])
+  const page = (await governor.getJson('/agreements/dashboard')).json()
+  const both = 'ยังไม่รายงาน · ผลล่าสุด: ต่ำกว่าระดับกลาง'
+  t.like(page.items, [{weakness: null}, {standing: 'awaited', weakness: 'behind'}, {weakness: 'no-data'}])
+  t.regex((await governor.get('/agreements/dashboard')).text, /ผลล่าสุด: ต่ำกว่าระดับกลาง/)
+  t.true((await governor.get(page.print)).text.includes(both))
+  t.true((await rowsAt(governor, page.export.href)).some(({cells}) => cells.includes(both)))
+})
+
+test('no tile is green for what was not reported or is not due', async (t) => {
+  const {as, parts, id} = await house(t)
+  const governor = await as({roles: ['governor']})
+  const next = await agreementRow(parts, id('จังหวัดมุกดาหาร'), {fiscalYear: 2571})
+  const indicatorId = await indicatorRow(parts, next, {number: 1})
+  await agreementRow(parts, id('สำนักงานคลังจังหวัดมุกดาหาร'), {fiscalYear: 2571, level: 'agency', state: 'draft'})
+  const tones = async () => (await tilesFor(governor, '?year=2571')).slice(1, 4).map(({tone}) => tone)
+  t.deepEqual(await tones(), ['neutral', 'neutral', 'neutral'])
+  await resultRow(parts, {indicatorId, agreementId: next, period: 3, value: 1_000_000, score: 500_000})
+  parts.clock.today = () => '2028-01-10'
+  t.deepEqual(await tones(), ['good', 'good', 'neutral'])
+  parts.clock.today = () => '2028-04-10'
+  t.deepEqual(await tones(), ['attention', 'neutral', 'neutral'])
+})
+
+test('the Monday page has the late reports and the weak indicators, each on its own', async (t) => {
+  const {as, parts, farming} = await house(t)
+  const report = {period: 3, endsOn: '2026-12-31', recordedAt: parts.clock.now(), recordedByName: '-', version: 1}
+  await parts.db
+    .insertInto('agreementReport')
+    .values({id: newId(), agreementId: farming, ...report})
+    .execute()
+  const governor = await as({roles: ['governor']})
+  t.like((await governor.getJson('/monday')).json().parts, [
+    {count: 0},
+    {count: 1, items: [{label: 'รายงานตามคำรับรอง: สำนักงานเกษตรจังหวัดมุกดาหาร'}]},
+    {count: 2, items: [{label: 'ตัวชี้วัดที่ต่ำกว่าระดับกลางหรือไม่มีข้อมูล'}]},
+  ])
 })
 
 test('the dashboard goes to a meeting on paper, in Word, and as a workbook that is told in the trail', async (t) => {

@@ -3,6 +3,7 @@ import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {translator} from '../../platform/messages/index.ts'
 import {noun} from '../../platform/noun.ts'
+import type {Day} from '../../platform/thai/day.ts'
 import {withEvents} from '../../platform/with-events.ts'
 import {assessmentAddress, assessmentSubject} from '../control.ts'
 import {openStates} from '../report/report.ts'
@@ -59,6 +60,17 @@ export const owedAssessments = (db: Reader, ability: Ability) =>
   writable(db, ability)
     .where('controlAssessment.state', '!=', 'submitted')
     .where('controlReport.state', 'in', openStates)
+    .execute()
+
+/** Those that are not sent by their day, while the report still waits for them. */
+export const lateAssessments = (db: Reader, ability: Ability, today: Day) =>
+  named(db)
+    .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
+    .where(visible(ability, 'read', assessmentSubject, 'controlAssessment'))
+    .where('controlAssessment.state', '!=', 'submitted')
+    .where('controlReport.state', 'in', openStates)
+    .where('controlReport.dueOn', '<', today)
+    .orderBy('controlAssessment.id')
     .execute()
 
 export const rowsOf = (db: Reader, assessmentId: string) =>

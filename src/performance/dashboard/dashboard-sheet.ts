@@ -3,7 +3,7 @@ import type {Sheet} from '../../platform/exports/index.ts'
 import type {WrittenCell} from '../../platform/sheets/write-workbook.ts'
 import {onePoint, oneUnit, wholeWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {targetSaid, valueSaid} from './indicator-row.ts'
+import {standingText, targetSaid, valueSaid} from './indicator-row.ts'
 import type {YearReader} from './reading.ts'
 import type {Measured, ScoredAgreement} from './standing.ts'
 
@@ -47,11 +47,8 @@ export function dashboardSheet(scored: readonly ScoredAgreement[], unitId: strin
   }
 }
 
-function cellsOf(
-  {agreement}: ScoredAgreement,
-  {indicator, results, standing}: Measured,
-  {t, lang, nameOf}: YearReader,
-): WrittenCell[] {
+function cellsOf({agreement}: ScoredAgreement, measured: Measured, {t, lang, nameOf}: YearReader): WrittenCell[] {
+  const {indicator, results} = measured
   const last = results.at(-1)
   const isNumber = indicator.direction !== 'yes-no'
   const highest = isNumber ? (JSON.parse(indicator.targets) as number[]).at(-1) : undefined
@@ -67,6 +64,6 @@ function cellsOf(
     last ? last.period : null,
     last ? (isNumber && last.value !== null ? figure(last.value, oneUnit) : valueSaid(last.value, indicator, t)) : null,
     last ? figure(last.score, onePoint) : null,
-    t(`dashboard.standing.${standing}`),
+    standingText(measured, 'standing', t),
   ]
 }

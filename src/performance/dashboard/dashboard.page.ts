@@ -4,7 +4,7 @@ import {coverageOf, uncarriedWeight} from '../cascade/coverage.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
-import {indicatorRow} from './indicator-row.ts'
+import {indicatorRow, standingText} from './indicator-row.ts'
 import {agreementTabs, coverageAddress, dashboardAddress, type YearReader, yearLinks} from './reading.ts'
 import {endangering, type ScoredAgreement} from './standing.ts'
 
@@ -22,6 +22,8 @@ const isSigned = ({agreement}: ScoredAgreement) => agreement.state === 'signed' 
 
 /** How many indicators of a signed agreement still lack a result for the period that ended last. */
 const lateness = (each: ScoredAgreement): number => (isSigned(each) ? each.awaited : 0)
+
+const isDue = (each: ScoredAgreement): boolean => isSigned(each) && each.ended !== null && each.measured.length > 0
 
 export function dashboardPage({scored, chosen, years}: DashboardRead, reader: YearReader) {
   const {year, t} = reader
@@ -70,7 +72,7 @@ export function shownOf(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
     endangering: endangered.map((each) => ({
       ...indicatorRow(each, agreement.scale, t),
       share: Math.round((each.atStake * 100) / most),
-      why: t(`dashboard.why.${each.standing}`),
+      why: standingText(each, 'why', t),
     })),
     agencies: scored
       .filter((each) => each.agreement.level !== 'province' && each !== chosen)
@@ -87,8 +89,11 @@ const scoreOfFull = ({score, agreement}: ScoredAgreement, t: Translate): string 
 
 function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {year, t}: YearReader) {
   const {agreement, measured, score, reported} = chosen
-  const late = scored.filter((each) => each !== chosen && lateness(each) > 0)
-  const behind = measured.filter(({standing}) => standing === 'behind' || standing === 'no-data').length
+  const others = scored.filter((each) => each !== chosen)
+  const late = others.filter((each) => lateness(each) > 0)
+  const behind = measured.filter(({weakness}) => weakness).length
+  const withResult = measured.filter(({results}) => results.length > 0).length
+  const isCurrent = withResult > 0 && withResult === measured.length && chosen.awaited === 0
   const all = scored.flatMap((each) => each.measured.map(({indicator}) => indicator))
   const covered = coverageOf(
     agreement.id,
@@ -96,12 +101,13 @@ function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {y
     scored.map((each) => each.agreement),
   )
   const uncarried = covered.filter(({reach}) => reach === null).length
-  const count = (key: string, value: number, note: string | null, href: string) => ({
+  // a zero is good news only when there was something to count
+  const count = (key: string, value: number, isKnown: boolean, note: string | null, href: string) => ({
     label: t(`dashboard.tile.${key}`),
     value: String(value),
     note,
     href,
-    tone: value > 0 ? 'attention' : 'good',
+    tone: value > 0 ? 'attention' : isKnown ? 'good' : 'neutral',
   })
   return [
     {
@@ -111,14 +117,21 @@ function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {y
       href: null,
       tone: 'neutral',
     },
-    count('awaited', chosen.awaited, endedSaid(chosen, t), '#indicators'),
-    count('behind', behind, null, '#indicators'),
-    count('agencies', late.length, null, '#agencies'),
+    count('awaited', chosen.awaited, isDue(chosen), endedSaid(chosen, t), '#indicators'),
+    count(
+      'behind',
+      behind,
+      isCurrent,
+      t('dashboard.ofReported', {count: withResult, of: measured.length}),
+      '#indicators',
+    ),
+    count('agencies', late.length, others.length > 0 && others.every(isDue), null, '#agencies'),
     ...(agreement.level === 'province'
       ? [
           count(
             'uncarried',
             uncarried,
+            covered.length > 0,
             t('dashboard.weight', {weight: formatWeight(uncarriedWeight(covered))}),
             `${coverageAddress}?year=${year}&of=${agreement.id}`,
           ),

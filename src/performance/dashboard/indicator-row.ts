@@ -16,10 +16,13 @@ const tones = {
   coming: 'neutral',
 } as const satisfies Record<Standing, string>
 
-export const standingBadge = (standing: Standing, t: Translate) => ({
-  tone: tones[standing],
-  label: t(`dashboard.standing.${standing}`),
-})
+/** Null unless the indicator is both late and weak, where its standing says only the first. */
+const alsoWeak = ({standing, weakness}: Measured, t: Translate): string | null =>
+  standing === 'awaited' && weakness ? t('dashboard.lastResult', {standing: t(`dashboard.standing.${weakness}`)}) : null
+
+/** The standing in the words of `dashboard.standing` or `dashboard.why`, with the weakness of a late indicator. */
+export const standingText = (measured: Measured, words: 'standing' | 'why', t: Translate): string =>
+  [t(`dashboard.${words}.${measured.standing}`), alsoWeak(measured, t)].filter(Boolean).join(' · ')
 
 /** The measured value, or a word for a yes-or-no indicator. */
 export function valueSaid(value: number | null, {direction}: Pick<YearIndicator, 'direction'>, t: Translate): string {
@@ -35,7 +38,8 @@ export function targetSaid({direction, targets}: Pick<YearIndicator, 'direction'
   return highest === undefined ? t('dashboard.noTarget') : formatValue(highest)
 }
 
-export function indicatorRow({indicator, results, standing, trend, atStake}: Measured, scale: Scale, t: Translate) {
+export function indicatorRow(measured: Measured, scale: Scale, t: Translate) {
+  const {indicator, results, standing, weakness, trend, atStake} = measured
   const last = results.at(-1)
   return {
     id: indicator.id,
@@ -49,7 +53,9 @@ export function indicatorRow({indicator, results, standing, trend, atStake}: Mea
     period: last ? t('dashboard.period', {period: last.period}) : null,
     score: last ? formatScore(last.score) : null,
     standing,
-    badge: standingBadge(standing, t),
+    weakness,
+    badge: {tone: tones[standing], label: t(`dashboard.standing.${standing}`)},
+    alsoWeak: alsoWeak(measured, t),
     trend,
     trendSaid: trend ? t(`dashboard.trend.${trend}`) : null,
     line: trendLine(results, scale, t),

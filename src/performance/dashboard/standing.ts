@@ -35,6 +35,14 @@ export function standingOf(results: readonly YearResult[], ended: number | null,
   return last.score < middleScore(scale) ? 'behind' : 'on-way'
 }
 
+export type Weakness = 'behind' | 'no-data'
+
+/** What is wrong with the latest result, even if a later one is overdue. */
+function weaknessOf(results: readonly YearResult[], scale: Scale): Weakness | null {
+  const standing = standingOf(results, null, scale)
+  return standing === 'behind' || standing === 'no-data' ? standing : null
+}
+
 export function trendOf(results: readonly YearResult[]): Trend | null {
   const [before, last] = results.slice(-2)
   if (!before || !last) return null
@@ -45,6 +53,7 @@ export type Measured = {
   indicator: YearIndicator
   results: readonly YearResult[]
   standing: Standing
+  weakness: Weakness | null
   trend: Trend | null
   /**
    * How much the agreement's score would lose through this indicator if the year ended now, in hundred-thousandths of a
@@ -80,6 +89,7 @@ export function scoredAgreements({agreements, indicators, results}: AgreementsRe
         indicator,
         results: own,
         standing: standingOf(own, ended, scale),
+        weakness: weaknessOf(own, scale),
         trend: trendOf(own),
         atStake: timesOver(indicator.weight, highestScore(scale) - score, wholeWeight),
       }

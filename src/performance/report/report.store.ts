@@ -65,16 +65,29 @@ export async function latestScores(db: Reader, agreementIds: string[]): Promise<
   return new Map(rows.flatMap(({agreementId, score}) => (score === null ? [] : [[agreementId, score] as const])))
 }
 
-/** How many overdue reports the reader may send (or read), and the id of one agreement they belong to. */
-export async function reportsMissing(db: Reader, ability: Ability, today: Day, may: 'report' | 'read' = 'report') {
-  const rows = await db
+const overdue = (db: Reader, ability: Ability, today: Day, may: 'report' | 'read') =>
+  db
     .selectFrom('agreementReport')
     .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
-    .select(({fn}) => [fn.countAll().as('count'), fn.min('agreementReport.agreementId').as('agreementId')])
     .where('agreementReport.sentOn', 'is', null)
     .where('agreementReport.endsOn', '<', today)
     .where('agreement.state', 'in', ['signed', 'half-signed'])
     .where(visible(ability, may, 'Agreement', 'agreement'))
+
+/** The units with overdue reports, those with most first. */
+export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
+  overdue(db, ability, today, 'read')
+    .innerJoin('unit', 'unit.id', 'agreement.unitId')
+    .select(({fn}) => ['unit.name', fn.countAll().as('count')])
+    .groupBy(['unit.id', 'unit.name'])
+    .orderBy('count', 'desc')
+    .orderBy('unit.id')
+    .execute()
+
+/** How many overdue reports the reader may send (or read), and the id of one agreement they belong to. */
+export async function reportsMissing(db: Reader, ability: Ability, today: Day, may: 'report' | 'read' = 'report') {
+  const rows = await overdue(db, ability, today, may)
+    .select(({fn}) => [fn.countAll().as('count'), fn.min('agreementReport.agreementId').as('agreementId')])
     .executeTakeFirst()
   return {count: Number(rows?.count ?? 0), agreementId: rows?.agreementId ?? null}
 }
