@@ -123,6 +123,30 @@ test('an item is done with all its demands and evidence, and open again when tha
   t.deepEqual([page.state, page.evidence[0].reason], ['open', 'หน้าถูกลบ'])
 })
 
+test('withdrawn evidence finishes no item', async (t) => {
+  const {hr, duty, answer} = await office(t)
+  const {address} = await duty.item('ก')
+  await hr.postJson(`${address}/link`, link)
+  await hr.postJson((await pageOf(hr, address)).evidence[0].withdraw, {reason: 'หน้าถูกลบ'})
+  const refused = await answer(hr, 'ก')
+  t.is((await duty.item('ก')).state, 'open')
+  t.deepEqual(fieldsOf(refused), ['done'])
+})
+
+test('an item that was not done is neither counted nor coloured as done', async (t) => {
+  const {hr, duty, finish} = await office(t)
+  await finish('ก')
+  const {address, version} = await duty.item('ข')
+  await hr.postJson(`${address}/waiver`, {version, reason: 'ไม่มีงบประมาณ'})
+  t.regex((await pageOf(hr, duty.address)).lead, /^แล้วเสร็จ 1 จาก 2 รายการ · ไม่ได้ดำเนินการ 1/)
+  t.regex((await hr.get('/duties')).text, />1\/2</)
+  const {months} = await pageOf(hr, '/duties/calendar?year=2571')
+  const all = [...(await pageOf(hr, '/duties/calendar')).months, ...months].flatMap(({due}) => due)
+  const line = all.find(({href}) => href === address)
+  t.is(line.tone, 'neutral')
+  t.regex(line.note, /ไม่ได้ดำเนินการ 1/)
+})
+
 test("an item's history tells its demands in words, and nothing where there are none", async (t) => {
   const {hr, duty, finish} = await office(t)
   await finish('ก')

@@ -5,7 +5,7 @@ import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts
 import {dutyName} from '../duty.store.ts'
 import {dutyAddress, itemAddress} from '../duty.ts'
 import {dueBetween, type Standing} from '../item/standing.store.ts'
-import {isLate} from '../item/standing.ts'
+import {tally} from '../item/standing.ts'
 import {askedYear, calendarAddress, dutyTabs, yearsBeside} from '../tabs.ts'
 import {monthsOf} from './calendar.ts'
 
@@ -20,19 +20,19 @@ async function showCalendar(ctx: Ctx, parts: Parts): Promise<void> {
   const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), parts.clock.today()]
   const [year, tabs] = [askedYear(ctx, today), dutyTabs(caller.ability, calendarAddress, t)]
   const due = await dueBetween(parts.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
-  const toneOf = (some: Standing[]) =>
-    some.some((item) => isLate(item, today)) ? 'attention' : some.some(({state}) => state === 'open') ? 'info' : 'good'
   const lines = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
     .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))
     .map((some) => {
       const [item] = some as [Standing]
-      const open = some.filter(({state}) => state === 'open').length
+      const {all, settled, waived, late} = tally(some, today)
+      const open = all - settled
+      const note = open > 0 ? 'duty.dueOpen' : waived > 0 ? 'duty.dueWaived' : 'duty.dueSettled'
       return {
         dueOn: item.dueOn,
         label: some.length > 1 ? t('duty.itemsDue', {count: some.length}) : `${item.code} ${item.title}`,
-        note: t(open > 0 ? 'duty.dueOpen' : 'duty.dueSettled', {day: item.dueOn, duty: dutyName(item, t), open}),
+        note: t(note, {day: item.dueOn, duty: dutyName(item, t), open, waived}),
         href: some.length > 1 ? dutyAddress(item.dutyId) : itemAddress(item.id),
-        tone: toneOf(some),
+        tone: late > 0 ? 'attention' : open > 0 ? 'info' : waived > 0 ? 'neutral' : 'good',
       }
     })
   show(ctx, parts, 'duties/calendar', {

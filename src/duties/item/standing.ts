@@ -30,11 +30,12 @@ export function itemRows(all: readonly Standing[], today: Day, t: Translate) {
 }
 
 export function tally(all: readonly Standing[], today: Day) {
-  const counts = {all: 0, settled: 0, late: 0, orphans: 0}
+  const counts = {all: 0, settled: 0, done: 0, waived: 0, late: 0, orphans: 0}
   for (const item of all) {
     if (item.state === 'dropped') continue
     counts.all += 1
     if (item.state !== 'open') counts.settled += 1
+    if (item.state === 'done' || item.state === 'waived') counts[item.state] += 1
     if (isLate(item, today)) counts.late += 1
     if (isOrphan(item)) counts.orphans += 1
   }
