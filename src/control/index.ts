@@ -6,6 +6,7 @@ import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
+import {completions} from './completions.ts'
 import {assessmentSubject, controlAddress, matters, reportSubject} from './control.ts'
 import {judgedPlan, judgedReport} from './judged.ts'
 import {plans} from './plan/plan.store.ts'
@@ -41,6 +42,7 @@ export const control: Slice = {
     return of.subject === dutySubject ? yearPanels(parts, caller, of, lang) : []
   },
   live: Object.fromEntries(live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])])),
+  completions,
   papers: {
     [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificatePaper,
     [matters.plan]: async () => (await import('./plan/plan.paper.ts')).planPapers.plan,

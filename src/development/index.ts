@@ -32,6 +32,12 @@ export const development: Slice = {
     'development-plan': later(async () => (await import('./year/year.live.ts')).planPage),
     'development-report': later(async () => (await import('./year/year.live.ts')).reportPage),
   },
+  completions: {
+    'development-plan': {
+      hears: [yearSubject, 'Course'],
+      dayOf: later(async () => (await import('./year/year.store.ts')).plannedOn),
+    },
+  },
   disposes: {'development-plan': async () => (await import('./plan/disposable.store.ts')).disposablePlans},
   jobs: {[followJob]: later(async () => (await import('./plan/superior.actions.ts')).followSuperiors)},
   async demo(parts) {

@@ -53,7 +53,7 @@ export const items = noun('dutyItem', {
   event: 'duties.item',
   name: namesFrom('dutyItem', ({code, title}) => `${code} ${title}`),
   lists: ['demands', 'met'],
-  untold: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId'],
+  untold: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId', 'doneBy', 'recordOn'],
   page: {label: 'dutyItem.one', words: 'dutyItem', href: itemAddress},
 })
 
@@ -105,6 +105,19 @@ export async function dutyById(db: Reader, id: string): Promise<DutyTable> {
 
 export const itemsOf = (db: Reader, dutyId: string) =>
   db.selectFrom('dutyItem').selectAll().where('dutyId', '=', dutyId).orderBy('position').execute()
+
+/** The items of open years that one of these records finishes. */
+export const itemsDoneBy = (db: Reader, names: readonly string[]) =>
+  db
+    .selectFrom('dutyItem')
+    .innerJoin('duty', 'duty.id', 'dutyItem.dutyId')
+    .selectAll('dutyItem')
+    .select('duty.fiscalYear')
+    .where('duty.closedOn', 'is', null)
+    .where('dutyItem.state', '!=', 'dropped')
+    .where('doneBy', 'in', ['', ...names])
+    .orderBy('dutyItem.id')
+    .execute()
 
 /** Also what was withdrawn. */
 export const evidenceOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>

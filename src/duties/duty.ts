@@ -73,6 +73,10 @@ export type ItemTable = Recorded & {
   /** JSON: the demands that its owner found met. */
   met: string
   doneOn: Day | null
+  /** The name of the `Completion` that finishes it. */
+  doneBy: string | null
+  /** The day of that record. While it is set, only the record changes the item's state. */
+  recordOn: Day | null
   reason: string | null
 }
 

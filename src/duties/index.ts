@@ -6,6 +6,7 @@ import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesAddress, dutySubject} from './duty.ts'
+import {ethicsCompletions} from './ethics/completions.ts'
 import {ethicsRecords} from './ethics/ethics.store.ts'
 import {ethicsAddress} from './ethics/ethics.ts'
 import {judgedYear} from './office-year.ts'
@@ -69,6 +70,17 @@ export const duties: Slice = {
     'ethics-report': later(async () => (await import('./ethics/report.ts')).ethicsReport),
     'pmqa-score': later(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
   },
+  completions: ethicsCompletions,
+  listeners: (parts) => [
+    {
+      hears: [
+        dutySubject,
+        ...parts.slices.flatMap(({completions = {}}) => Object.values(completions).flatMap(({hears}) => hears)),
+      ],
+      listen: later(async () => (await import('./item/completion.actions.ts')).followEvents(parts)),
+    },
+  ],
+  jobs: {'duties.follow-records': later(async () => (await import('./item/completion.actions.ts')).followRecords)},
   judged: [judgedYear, judgedPmqa],
   disposes: {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,

@@ -6,7 +6,8 @@ import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {deletedOfYear} from '../../platform/disposal/deleted.store.ts'
 import {readSetting} from '../../platform/settings/index.ts'
-import type {Day} from '../../platform/thai/day.ts'
+import type {Completion} from '../../platform/slice.ts'
+import {bangkokDay, type Day} from '../../platform/thai/day.ts'
 import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
 import {planSubject} from '../plan/plan.ts'
 
@@ -24,6 +25,21 @@ export const yearPlanOf = (db: Reader, {unitId, fiscalYear}: Year) =>
     .where('unitId', '=', unitId)
     .where('fiscalYear', '=', fiscalYear)
     .executeTakeFirst()
+
+/** The day from which a year had both its aims and a course that is not cancelled. */
+export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
+  const plan = await yearPlanOf(db, year)
+  const course = await db
+    .selectFrom('course')
+    .select('recordedAt')
+    .where((where) => where.and(year))
+    .where('state', '!=', 'cancelled')
+    .orderBy('recordedAt')
+    .limit(1)
+    .executeTakeFirst()
+  if (!plan || !course) return null
+  return earlier ?? bangkokDay(plan.recordedAt > course.recordedAt ? plan.recordedAt : course.recordedAt)
+}
 
 /**
  * The needs of a year come from each person's last appraisal of the year before; in an office's first year with

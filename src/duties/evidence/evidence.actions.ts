@@ -47,5 +47,5 @@ export async function withdrawEvidence(work: Work, itemId: string, id: string, r
   if (row.withdrawnOn) throw conflict('dutyItem.isWithdrawn')
   await evidence.change(work, row, {withdrawnOn: work.today, reason}, 'withdrawn')
   const others = (await evidenceOf(work.db, 'itemId', itemId)).some(({withdrawnOn}) => withdrawnOn === null)
-  if (item.state === 'done' && !others) await items.change(work, item, reopened, 'reopened')
+  if (item.state === 'done' && !others && !item.recordOn) await items.change(work, item, reopened, 'reopened')
 }

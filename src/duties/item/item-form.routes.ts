@@ -55,10 +55,17 @@ async function answerForm(opened: Opened, db: Reader = opened.parts.db) {
   const [demands, met] = [demandsOf(item), JSON.parse(item.met) as string[]]
   const options = demands.map((label, at) => ({value: String(at), label}))
   const check = {name: 'met', kind: 'checkboxes', label: 'dutyItem.field.met', options, optional: true} as const
+  const done = {
+    name: 'done',
+    kind: 'checkbox',
+    label: 'dutyItem.done',
+    help: 'dutyItem.doneHelp',
+    optional: true,
+  } as const
   const fields: FieldDefinition[] = [
     ...(demands.length > 0 ? [check] : []),
     {name: 'answer', kind: 'textarea', label: 'dutyItem.field.answer', optional: true, max: 8000, rows: 6},
-    {name: 'done', kind: 'checkbox', label: 'dutyItem.done', help: 'dutyItem.doneHelp', optional: true},
+    ...(item.recordOn ? [] : [done]),
   ]
   const ticks = options.filter(({label}) => met.includes(label)).map(({value}) => value)
   const input = z.object({met: choices(options.map(({value}) => value)), answer: optionalText(8000), done: flag()})

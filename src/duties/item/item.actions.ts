@@ -79,7 +79,7 @@ export function reworded<Asked extends Pick<ItemTable, 'demands'>>(item: ItemTab
   return {...asked, met: JSON.stringify(met), ...(again && reopened)}
 }
 
-export const reopened = {state: 'open', doneOn: null, reason: null} as const
+export const reopened = {state: 'open', doneOn: null, recordOn: null, reason: null} as const
 
 export type Answer = {answer: string | null; met: string[]}
 
@@ -95,6 +95,8 @@ async function whyNotDone(work: Work, item: ItemTable, met: readonly string[]): 
 /** Whoever finishes an item that has no owner becomes it. @throws Refusal invalid: unmet demands, or no evidence */
 export async function answerItem(work: Work, id: string, version: number | null, given: Answer & {done: boolean}) {
   const item = await heldItem(work, id, 'answer', version)
+  const changes = {answer: given.answer, met: JSON.stringify(given.met)}
+  if (item.recordOn) return items.change(work, item, changes, 'answered')
   const problems = given.done ? await whyNotDone(work, item, given.met) : []
   if (problems.length > 0) throw invalid(problems)
   const done = {
@@ -103,7 +105,6 @@ export async function answerItem(work: Work, id: string, version: number | null,
     reason: null,
     ownerId: item.ownerId ?? work.actor.accountId,
   } as const
-  const changes = {answer: given.answer, met: JSON.stringify(given.met)}
   if (given.done) await items.change(work, item, {...changes, ...done}, 'finished')
   else await items.change(work, item, {...changes, ...(item.state === 'done' && reopened)}, 'answered')
 }
@@ -114,12 +115,18 @@ export async function finishItem(work: Work, id: string, answer?: string): Promi
   await answerItem(work, id, null, {answer: answer ?? item.answer, met: JSON.parse(item.demands), done: true})
 }
 
+/** @throws Refusal conflict: a record has finished it */
+function whileByHand(item: ItemTable): ItemTable {
+  if (item.recordOn) throw conflict('dutyItem.hasRecord')
+  return item
+}
+
 export async function waiveItem(work: Work, id: string, version: number | null, reason: string): Promise<void> {
-  const item = await heldItem(work, id, 'keep', version)
+  const item = whileByHand(await heldItem(work, id, 'keep', version))
   await items.change(work, item, {state: 'waived', doneOn: null, reason}, 'waived')
 }
 
 export async function reopenItem(work: Work, id: string, version: number | null = null): Promise<void> {
-  const item = await heldItem(work, id, 'answer', version)
+  const item = whileByHand(await heldItem(work, id, 'answer', version))
   await items.change(work, item, reopened, 'reopened')
 }

@@ -63,6 +63,14 @@ async function evidenceShown({parts, caller, duty, may, t, item}: Opened, rows: 
   })
 }
 
+/** Which record has finished the item, or will. A name that no slice knows finishes nothing. */
+function recordNotice({item: {doneBy, recordOn, state}, parts, t}: Opened) {
+  if (!parts.slices.some(({completions = {}}) => Object.hasOwn(completions, doneBy ?? ''))) return null
+  if (!recordOn && state !== 'open') return null
+  const text = t(recordOn ? 'dutyItem.byRecord' : 'dutyItem.awaitsRecord', {record: t(`dutyItem.record.${doneBy}`)})
+  return {tone: recordOn ? 'good' : 'info', title: null, text, items: []}
+}
+
 async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
   const opened = await openedItem(ctx, parts)
   const {item, duty, caller, lang, t, above} = opened
@@ -87,6 +95,7 @@ async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
     badge: row?.badge ?? null,
     demands: (JSON.parse(item.demands) as string[]).map((text) => ({text, met: met.includes(text)})),
     doubt: doubtOf(duty, t),
+    record: recordNotice(opened),
     evidence: await evidenceShown(opened, rows),
     ...sectionsOf(section, waysOf(opened, shown, await hasOwnAnswer(parts.db, opened))),
     facts: [

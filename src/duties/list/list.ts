@@ -29,6 +29,8 @@ const listFile = z.strictObject({
         // 29 February is not a day of every year
         due: z.string().refine((due) => isDay(`2001-${due.replace(/^\+/, '')}`), 'MM-DD, +MM-DD'),
         page: said(60).nullable().default(null),
+        // without a default, so that a list that does not use it keeps its hash
+        doneBy: said(60).optional(),
         yearsBack: z.int().min(0).max(10).default(0),
         more,
       }),
@@ -92,8 +94,9 @@ function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {
       listCertainty: certainty,
       more: JSON.stringify(more),
     },
-    items: items.map(({due, demands, more, ...item}, position) => ({
+    items: items.map(({due, demands, more, doneBy, ...item}, position) => ({
       ...item,
+      doneBy: doneBy ?? null,
       position,
       demands: JSON.stringify(demands),
       more: JSON.stringify(more),

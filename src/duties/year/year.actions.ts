@@ -65,7 +65,7 @@ export async function takeOverList(work: Work, parts: Parts, id: string, seen: s
   for (const {item, listed, otherwise} of kept) {
     const {dueOn: _, ...asked} = listed
     if (otherwise) await items.change(work, item, {...reworded(item, asked), ...reopened}, 'relisted')
-    else await items.update(work, item, asked)
+    else await items.update(work, item, {...asked, ...(item.doneBy !== listed.doneBy && {recordOn: null})})
   }
   for (const item of gone) await items.change(work, item, {state: 'dropped'}, 'relisted')
 }

@@ -25,7 +25,10 @@ export const yearPaper: PaperForm = {
         [t(`dutyItem.state.${item.state}`), item.doneOn && formatDay(item.doneOn, 'th', 'short'), item.reason]
           .filter(Boolean)
           .join(' '),
-        (byItem.get(item.id) ?? []).map(({title, url}) => (url ? `${title} ${url}` : title)).join('; '),
+        [
+          ...(item.recordOn ? [t('dutyItem.byRecord', {record: t(`dutyItem.record.${item.doneBy}`)})] : []),
+          ...(byItem.get(item.id) ?? []).map(({title, url}) => (url ? `${title} ${url}` : title)),
+        ].join('; '),
       ])
     const head = ['code', 'title', 'owner', 'state', 'evidence'].map((name) => t(`dutyItem.field.${name}`))
     const title = t('duty.summaryOf', {kind: t(`duty.kind.${kind}`)})
