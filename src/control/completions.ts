@@ -1,4 +1,4 @@
-import type {Completion} from '../platform/slice.ts'
+import type {Completion} from '../duties/index.ts'
 import {bangkokDay, type Day} from '../platform/thai/day.ts'
 import {planSubject, reportSubject} from './control.ts'
 import {risksIn} from './plan/plan.ts'

@@ -1,9 +1,8 @@
 // Internal control and risk management: what agencies assess, auditors review and the governor certifies.
-import {dutySubject} from '../duties/index.ts'
+import {type CompletingSlice, dutySubject} from '../duties/index.ts'
 import {canSome} from '../platform/access/ability.ts'
 import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
-import type {Slice} from '../platform/slice.ts'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {completions} from './completions.ts'
@@ -18,7 +17,7 @@ const yearPanels = later(async () => (await import('./overview.page.ts')).yearPa
 const lateNews = later(async () => (await import('./assessment/monday.ts')).mondayNews)
 const riskNews = later(async () => (await import('./plan/monday.ts')).mondayNews)
 
-export const control: Slice = {
+export const control: CompletingSlice = {
   name: 'control',
   abilities,
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},

@@ -1,8 +1,9 @@
 // Personnel development: needs, plans, courses, and the lists for royal decorations.
+
+import type {CompletingSlice} from '../duties/index.ts'
 import {canSome} from '../platform/access/ability.ts'
 import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
-import type {Slice} from '../platform/slice.ts'
 import {courses, participants} from './course/course.ts'
 import {decorationsDemo, decorationsNav, proposals} from './decoration/decoration.ts'
 import {followJob, plans} from './plan/plan.ts'
@@ -10,7 +11,7 @@ import {developmentAddress, yearSubject, years} from './year/year.ts'
 
 const panels = later(async () => (await import('./panels.ts')).panels)
 
-export const development: Slice = {
+export const development: CompletingSlice = {
   name: 'development',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...years.record, ...courses.record, ...participants.record, ...plans.record, ...proposals.record},

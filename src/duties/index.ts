@@ -3,12 +3,12 @@
 import {canSome} from '../platform/access/ability.ts'
 import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
-import type {Slice} from '../platform/slice.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesAddress, dutySubject} from './duty.ts'
 import {ethicsCompletions} from './ethics/completions.ts'
 import {ethicsRecords} from './ethics/ethics.store.ts'
 import {ethicsAddress} from './ethics/ethics.ts'
+import {type CompletingSlice, completionsOf} from './item/completion.ts'
 import {judgedYear} from './office-year.ts'
 import {openness} from './openness/index.ts'
 import {judgedPmqa} from './pmqa/judged.ts'
@@ -16,6 +16,7 @@ import {pmqaMatter} from './pmqa/pmqa.ts'
 
 export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
 export {type DutyKind, dutiesAddress, dutyAddress, dutySubject} from './duty.ts'
+export type {CompletingSlice, Completion} from './item/completion.ts'
 
 export const openDuty = later(async () => (await import('./year/year.actions.ts')).openDuty)
 export const exampleYears = later(async () => (await import('./example-years.ts')).exampleYears)
@@ -26,7 +27,7 @@ const itemTasks = later(async () => (await import('./my-work.ts')).itemTasks)
 const adviceTasks = later(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)
 const breachPanel = later(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
 
-export const duties: Slice = {
+export const duties: CompletingSlice = {
   name: 'duties',
   programs: {area: 'duties'},
   nav: [
@@ -73,10 +74,7 @@ export const duties: Slice = {
   completions: ethicsCompletions,
   listeners: (parts) => [
     {
-      hears: [
-        dutySubject,
-        ...parts.slices.flatMap(({completions = {}}) => Object.values(completions).flatMap(({hears}) => hears)),
-      ],
+      hears: [dutySubject, ...completionsOf(parts.slices).flatMap(([, {hears}]) => hears)],
       listen: later(async () => (await import('./item/completion.actions.ts')).followEvents(parts)),
     },
   ],

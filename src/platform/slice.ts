@@ -176,17 +176,6 @@ export type LawNumbers = {
   href: string
 }
 
-/** A record that finishes the items of a yearly duty whose list names it in `doneBy`. */
-export type Completion = {
-  /** The subjects of the events that can change its day. */
-  hears: readonly string[]
-  /**
-   * The day on which it was done, or null.
-   * @param earlier the day found before, for a record whose own day moves each time it is written
-   */
-  dayOf(db: Reader, year: {unitId: string; fiscalYear: number}, earlier: Day | null): Promise<Day | null>
-}
-
 export type DefinePages = (router: Routes, parts: Parts) => void
 
 export type Slice = {
@@ -242,8 +231,6 @@ export type Slice = {
   firstPage?(parts: Parts, caller: Caller, lang: Lang): Promise<Panel[]>
   /** By names of the kind `hr-report`. */
   live?: Record<string, LivePage>
-  /** By the names that lists of duties use in `doneBy`. */
-  completions?: Record<string, Completion>
   offers?: Record<string, OfferKind>
   /** The ids of those people who have a private tie to somebody named, in a list or in a text, or to an agency. */
   tiedTo?(

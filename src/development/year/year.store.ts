@@ -1,12 +1,12 @@
 // The counts of a year: needs, courses, plans, and the hours in people's files.
 import type {Expression} from 'kysely'
+import type {Completion} from '../../duties/index.ts'
 import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '../../performance/index.ts'
 import {leftService} from '../../personnel/index.ts'
 import type {Ability} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {deletedOfYear} from '../../platform/disposal/deleted.store.ts'
 import {readSetting} from '../../platform/settings/index.ts'
-import type {Completion} from '../../platform/slice.ts'
 import {bangkokDay, type Day} from '../../platform/thai/day.ts'
 import {fiscalYearEnd, fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
 import {planSubject} from '../plan/plan.ts'

@@ -1,9 +1,9 @@
 import {giftPolicyDeclaredOn} from '../../integrity/index.ts'
 import type {Reader} from '../../platform/db/database.ts'
-import type {Completion} from '../../platform/slice.ts'
 import {bangkokDay} from '../../platform/thai/day.ts'
 import {dutyOfYear} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
+import type {Completion} from '../item/completion.ts'
 import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
 
 const dutyIdOf = async (db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) =>

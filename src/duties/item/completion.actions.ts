@@ -1,12 +1,12 @@
 // Keeps items in step with the records that finish them. The state is stored, so pages ask for nothing more.
+
 import type {JobRunner} from '../../platform/jobs/index.ts'
-import type {Completion, Parts} from '../../platform/slice.ts'
+import type {Parts} from '../../platform/slice.ts'
 import {inWork, type Recorded, type Work} from '../../platform/work.ts'
 import {duties, items, itemsDoneBy} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
+import {type Completion, completionsOf} from './completion.ts'
 import {reopened} from './item.actions.ts'
-
-const completionsOf = ({slices}: Parts) => slices.flatMap(({completions}) => Object.entries(completions ?? {}))
 
 async function follow(work: Work, completions: Map<string, Completion>): Promise<void> {
   for (const found of await itemsDoneBy(work.db, [...completions.keys()])) {
@@ -27,11 +27,11 @@ export const followEvents =
   (work: Work, events: readonly Recorded[]): Promise<void> => {
     const isHeard = ({hears}: Completion) =>
       events.some(({subject}) => subject === dutySubject || hears.includes(subject))
-    return follow(work, new Map(completionsOf(parts).filter(([, completion]) => isHeard(completion))))
+    return follow(work, new Map(completionsOf(parts.slices).filter(([, completion]) => isHeard(completion))))
   }
 
 /** For the years that were open before items followed their records. */
 export const followRecords: JobRunner = async (parts, {caller}) => {
-  await inWork(parts, caller, (work) => follow(work, new Map(completionsOf(parts))))
+  await inWork(parts, caller, (work) => follow(work, new Map(completionsOf(parts.slices))))
   return {}
 }

@@ -11,6 +11,7 @@ import {type EvidenceTable, evidenceAddress, evidenceSubject, itemAddress, itemS
 import {doubtOf} from '../list/doubt.ts'
 import {works} from '../works.ts'
 import {openedItem, sectionsOf} from '../year/opened.ts'
+import {completionsOf} from './completion.ts'
 import {hasOwnAnswer} from './item-form.ts'
 import {standingOfItem} from './standing.store.ts'
 import {itemRows} from './standing.ts'
@@ -65,7 +66,7 @@ async function evidenceShown({parts, caller, duty, may, t, item}: Opened, rows: 
 
 /** Which record has finished the item, or will. A name that no slice knows finishes nothing. */
 function recordNotice({item: {doneBy, recordOn, state}, parts, t}: Opened) {
-  if (!parts.slices.some(({completions = {}}) => Object.hasOwn(completions, doneBy ?? ''))) return null
+  if (!completionsOf(parts.slices).some(([name]) => name === doneBy)) return null
   if (!recordOn && state !== 'open') return null
   const text = t(recordOn ? 'dutyItem.byRecord' : 'dutyItem.awaitsRecord', {record: t(`dutyItem.record.${doneBy}`)})
   return {tone: recordOn ? 'good' : 'info', title: null, text, items: []}
