@@ -56,6 +56,7 @@ export const performance: Slice = {
   },
   sends: async () => [
     (await import('./paper/agreement.paper.ts')).agreementSheet,
+    (await import('./paper/report.paper.ts')).reportSheet,
     (await import('./round/announcement.paper.ts')).announcement,
     (await import('./calibration/honours/index.ts')).honoursList,
   ],

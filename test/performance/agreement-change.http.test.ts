@@ -15,6 +15,29 @@ const midYear = (framework: string): void => {
   if (last) versions.push({...last, from: '2027-05-01', scale: '50-75-100', periods: [12]})
 }
 
+test('a report stays as it was sent, also after it was reopened and sent again', async (t) => {
+  const office = await agreementOffice(t, april)
+  const {hr, head, clerk, parts} = office
+  const address = await office.signed()
+  const report = `${address}/reports/6`
+  for (const [at, {href}] of (await pageOf(hr, address)).indicators.entries())
+    await sent(t, clerk.client, `${href}/results/6`, {value: ['82', '2.5', 'yes'][at] ?? '', version: '0'})
+  await sent(t, head.client, `${report}/edit`, {achievements: 'ตามแผน', version: '1'})
+  await sent(t, head.client, `${report}/sending`, {version: '2'})
+  const sheet = async (query = '') =>
+    /<main[\s\S]*<\/main>/.exec((await hr.client.get(`${report}/print${query}`)).text)?.[0] ?? ''
+  const first = await sheet()
+  t.regex(first, /ตามแผน/)
+  await parts.db.updateTable('agreement').set({makerName: 'นายหัวหน้า คนใหม่'}).execute()
+  t.is(await sheet(), first)
+  await sent(t, hr.client, `${report}/reopening`, {reason: 'ข้อความผิด', version: '3'})
+  await sent(t, head.client, `${report}/edit`, {achievements: 'ช้ากว่าแผน', version: '4'})
+  t.regex(await sheet(), /ช้ากว่าแผน/)
+  await sent(t, head.client, `${report}/sending`, {version: '5'})
+  t.regex(await sheet(), /ช้ากว่าแผน/)
+  t.is(await sheet('?edition=1'), first)
+})
+
 test('a framework changed in mid-period is shown, and takes effect when both sides have signed', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, head, clerk, governor, parts} = office

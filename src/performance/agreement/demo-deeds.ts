@@ -73,7 +73,7 @@ export async function reported(
     if (!sends) return
     const version = (await reportsOf(work.db, id)).find((report) => report.period === period)?.version ?? 0
     await writeReport(work, id, period, {...words, version})
-    await sendReport(work, id, period, version + 1)
+    await sendReport(work, parts, id, period, version + 1)
   })
 }
 

@@ -6,11 +6,9 @@ import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementAddress} from '../agreement/agreement.ts'
-import {progressIn} from '../report/report.ts'
-import type {AgreementReportTable, AgreementTable} from '../tables.ts'
 import {agreementSheet} from './agreement.paper.ts'
 import {agreementOnPaper, periodOnPaper} from './paper.store.ts'
-import {reportPaper} from './report.paper.ts'
+import {reportPaper, reportSheet} from './report.paper.ts'
 
 /** An agreement and its reports as official papers to print. */
 export function agreementPaperRoutes(router: Routes, parts: Parts): void {
@@ -24,20 +22,9 @@ export function agreementPaperRoutes(router: Routes, parts: Parts): void {
     const period = (JSON.parse(found.agreement.periods) as number[]).find((each) => String(each) === ctx.params.period)
     if (period === undefined) throw notFound()
     const said = await periodOnPaper(parts.db, found.agreement.id, period)
-    const paper = reportPaper({...found, ...said, ...asSent(said.report, found.agreement), period})
-    await showDocument(ctx as Ctx, parts, 'performance/paper/report', paper)
+    if (said.report) await showIssued(ctx as Ctx, parts, reportSheet, said.report.id, {drafting: !said.report.sentOn})
+    else await showDocument(ctx as Ctx, parts, reportSheet.view, reportPaper({...found, ...said, period}))
   })
-}
-
-/** A report that was sent is printed with the indicators and scale it was sent with. */
-function asSent(report: AgreementReportTable | undefined, agreement: AgreementTable) {
-  if (!report?.progress) return {}
-  const progress = progressIn(report, [], [])
-  return {
-    agreement: {...agreement, scale: report.scale ?? agreement.scale},
-    indicators: progress.map(({indicator}) => indicator),
-    results: progress.flatMap(({result}) => result ?? []),
-  }
 }
 
 async function paperOf(ctx: Ctx, parts: Parts) {

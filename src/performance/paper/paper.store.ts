@@ -19,6 +19,9 @@ export async function agreementOnPaper(
   return {agreement, indicators}
 }
 
+export const reportById = (db: Reader, id: string) =>
+  db.selectFrom('agreementReport').selectAll().where('id', '=', id).executeTakeFirst()
+
 /** The results of a period, and the report on it if one was written. */
 export async function periodOnPaper(
   db: Reader,

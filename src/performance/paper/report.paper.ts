@@ -1,12 +1,16 @@
 // รายงานการประเมินผลตนเอง: the report on a period, with the result and score of each indicator.
+import {directoryOn} from '../../personnel/index.ts'
+import {type PaperForm, unkeptIn} from '../../platform/documents/index.ts'
 import {agreementAddress} from '../agreement/agreement.ts'
 import {valueSaid} from '../dashboard/indicator-row.ts'
 import {periodEnd} from '../dashboard/standing.ts'
 import {formatScore, formatWeight, onePoint, timesOver, wholeWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore, weightedScore} from '../indicator/score.ts'
+import {progressIn} from '../report/report.ts'
 import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {long, thai} from './agreement.paper.ts'
+import {agreementOnPaper, periodOnPaper, reportById} from './paper.store.ts'
 
 type Said = {
   agreement: AgreementTable
@@ -15,6 +19,34 @@ type Said = {
   results: readonly IndicatorResultTable[]
   report: AgreementReportTable | undefined
   unit: string
+}
+
+/** A report that was sent is printed with the indicators and scale it was sent with. */
+function asSent(report: AgreementReportTable, agreement: AgreementTable) {
+  if (!report.progress) return {}
+  const progress = progressIn(report, [], [])
+  return {
+    agreement: {...agreement, scale: report.scale ?? agreement.scale},
+    indicators: progress.map(({indicator}) => indicator),
+    results: progress.flatMap(({result}) => result ?? []),
+  }
+}
+
+export const reportSheet: PaperForm = {
+  name: 'agreement-report',
+  view: 'performance/paper/report',
+  async draw(_parts, db, id, on) {
+    const report = await reportById(db, id)
+    const found = report && (await agreementOnPaper(db, report.agreementId))
+    if (!found) return null
+    const {period, agreementId} = report
+    const {officialId, unitId, makerName} = found.agreement
+    const unit = (officialId === null && (await directoryOn(db, on)).get(unitId)?.label) || makerName
+    const {results} = await periodOnPaper(db, agreementId, period)
+    const model = reportPaper({...found, results, report, period, unit, ...asSent(report, found.agreement)})
+    return {model, named: officialId === null ? [{kind: 'Unit', id: unitId, name: unit}] : []}
+  },
+  unkept: unkeptIn('agreement-report', 'agreementReport', 'sentOn'),
 }
 
 export function reportPaper({agreement, indicators, period, results, report, unit}: Said) {

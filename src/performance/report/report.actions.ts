@@ -1,10 +1,13 @@
+import {keepIssued} from '../../platform/documents/index.ts'
 import {conflict, invalid, notFound} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
 import {assertUnchanged} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {agreements} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
+import {reportSheet} from '../paper/report.paper.ts'
 import {lockedReport, reports} from './report.store.ts'
 import {progressOf, type ReportInput, scoreOfPeriod} from './report.ts'
 
@@ -28,7 +31,7 @@ export async function writeReport(work: Work, id: string, period: number, {versi
  * Sends the report with the current score. @throws Refusal invalid: results or texts are missing; conflict: the period
  * is not over
  */
-export async function sendReport(work: Work, id: string, period: number, version: number): Promise<void> {
+export async function sendReport(work: Work, parts: Parts, id: string, period: number, version: number): Promise<void> {
   const {agreement, report, about} = await reportFor(work, id, period, 'report', version)
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
   if (work.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
@@ -45,11 +48,12 @@ export async function sendReport(work: Work, id: string, period: number, version
   const {score} = scoreOfPeriod(progress)
   const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: work.today}
   await reports.change(work, report, {...sent, ...signature(work)}, 'reported', about)
+  await keepIssued(work, parts, reportSheet, report.id, {on: work.today})
 }
 
 const signature = ({now, actor}: Work) => ({recordedAt: now, recordedByName: actor.name})
 
-/** HR reopens a report for correction. What had been sent stays in the trail. */
+/** HR reopens a report for correction. What had been sent stays as an edition of its paper. */
 export async function reopenReport(
   work: Work,
   id: string,

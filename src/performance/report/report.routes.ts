@@ -42,7 +42,7 @@ export function reportRoutes(router: Routes, parts: Parts): void {
     show: (ctx, given) => showReport(ctx, parts, given),
     submit: (ctx) =>
       change(ctx, parts, 'reported', (work, id) =>
-        sendReport(work, id, periodOf(ctx), readForm(reportSending, ctx.state.body).version),
+        sendReport(work, parts, id, periodOf(ctx), readForm(reportSending, ctx.state.body).version),
       ),
   })
   formRoute(router, {

@@ -12,7 +12,7 @@ import type {Day} from '../thai/day.ts'
 import type {Work} from '../work.ts'
 import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
 import {readSheet, write, written} from './sheet-html.ts'
-import {type Note, noFrame, type PaperPage, sendPaper, showDocument} from './show-document.ts'
+import {addressWith, type Note, noFrame, type PaperPage, sendPaper, showDocument} from './show-document.ts'
 import type {IssuedPaperTable} from './tables.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
@@ -101,7 +101,7 @@ export async function showIssued(
   const model = shown(JSON.parse(row.model))
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, parts, form.view, model)
   const t = wordsFor(ctx)
-  const notes = [...since, ...(await changedSince(parts, row, t)), ...editionNotes(ctx.path, row, editions, t)]
+  const notes = [...since, ...(await changedSince(parts, row, t)), ...editionNotes(ctx, row, editions, t)]
   await sendPaper(ctx, parts, 'issued', model, {notes, main: readSheet(readBy(filled(row.sheet, fill, written), may))})
 }
 
@@ -123,14 +123,14 @@ async function changedSince(parts: Parts, {named}: IssuedPaperTable, t: Translat
   return notes
 }
 
-function editionNotes(path: string, row: IssuedPaperTable, editions: readonly Edition[], t: Translate): Note[] {
+function editionNotes(ctx: Ctx, row: IssuedPaperTable, editions: readonly Edition[], t: Translate): Note[] {
   const others = editions.filter(({edition}) => edition !== row.edition)
   return [
     ...(row.afterwards === 1 ? [{text: t('print.afterwards'), href: null}] : []),
     ...(row.reason === null ? [] : [{text: t('print.corrected', {reason: row.reason}), href: null}]),
     ...others.map(({edition, issuedOn: day}) => ({
       text: t(edition > row.edition ? 'print.laterEdition' : 'print.earlierEdition', {edition, day}),
-      href: `${path}?edition=${edition}`,
+      href: addressWith(ctx, {edition: String(edition)}),
     })),
   ]
 }

@@ -5,12 +5,13 @@ import {keepIssued} from './issued.ts'
 
 const atOnce = 20
 
-/** What cannot be drawn any more is shown as before, from its record. */
+/** What cannot be drawn any more is shown as before, from its record. The payload's `only` names the kinds to keep. */
 export const keepEarlier: JobRunner = async (parts, run) => {
   const {caller, signal} = run
   let kept = 0
   const forms = await Promise.all(parts.slices.flatMap(({sends}) => (sends ? [sends()] : [])))
-  for (const form of forms.flat())
+  const {only} = (run.payload ?? {}) as {only?: string[]}
+  for (const form of forms.flat().filter(({name}) => only?.includes(name) ?? true))
     for (let after = ''; ; ) {
       if (signal.aborted) return null
       const sent = await form.unkept(parts.db, after, atOnce)

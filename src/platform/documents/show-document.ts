@@ -77,7 +77,7 @@ function toolsOf(ctx: Ctx, thai: boolean) {
   }
 }
 
-function addressWith({path, querystring}: Ctx, changes: Record<string, string | null>): string {
+export function addressWith({path, querystring}: Ctx, changes: Record<string, string | null>): string {
   const query = new URLSearchParams(querystring)
   for (const [name, value] of Object.entries(changes))
     if (value === null) query.delete(name)
