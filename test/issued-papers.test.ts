@@ -72,6 +72,7 @@ async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: strin
     [
       ...Object.keys(places),
       ...['breach-notice', 'breach-telling', 'data-request-answer'],
+      ...['centre-report-letter', 'centre-report-memo', 'centre-report-print', 'link-reminder', 'agreement-report'],
       'docket-paper',
       'petitioner-letter',
       'resolution-letter',

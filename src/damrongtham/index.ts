@@ -12,6 +12,7 @@ import {matterRecords} from './matter/matter.store.ts'
 import {deskAddress, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
 import {layouts} from './outside/outside.store.ts'
+import {sentReports} from './report/sent-report.store.ts'
 import {tellDoor} from './tell/tell.door.ts'
 import {judgedMatters} from './telling/judged.ts'
 import {resultListener} from './telling/listener.ts'
@@ -41,6 +42,7 @@ export const damrongtham: Slice = {
     ...visitRecords,
     ...outings.record,
     ...layouts.record,
+    ...sentReports.record,
     ...counter.records,
     ...link.linkRecords,
   },
@@ -78,6 +80,8 @@ export const damrongtham: Slice = {
   sends: async () => [
     ...(await counter.sends()),
     await link.linkLetter(),
+    await link.linkReminder(),
+    ...Object.values((await import('./report/report.paper.ts')).reportForms),
     (await import('./telling/letter.ts')).tellingLetter,
   ],
   demo: async (parts) => (await import('./demo.ts')).demo(parts),

@@ -124,6 +124,8 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/reports/print': reads,
   'GET /damrongtham/reports/memo': reads,
   'GET /damrongtham/reports/letter': reads,
+  'GET /damrongtham/reports/sending': keeps,
+  'POST /damrongtham/reports/sending': keeps,
   'GET /damrongtham/reports/export.xlsx': reads,
   'GET /damrongtham/reports/agencies': [...reads, 'chief-auditor', 'auditor', 'auditor-2'],
   'GET /damrongtham/outside/export.xlsx': keeps,

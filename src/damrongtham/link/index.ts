@@ -25,5 +25,7 @@ export const linkMonday = later(async () => (await import('./monday.ts')).monday
 
 export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
 
+export const linkReminder = async () => (await import('./letter.paper.ts')).reminderForm
+
 export const linkPanels: PanelsFor = async (parts, caller, of, lang) =>
   of.subject === linkSubject ? (await import('./link.section.ts')).letterPanel(parts, caller, of, lang) : []

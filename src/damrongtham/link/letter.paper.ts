@@ -2,7 +2,7 @@
 import {hash} from 'node:crypto'
 import type {Reader} from '../../platform/db/database.ts'
 import {officeNames, type PaperKind, postOf} from '../../platform/decision/index.ts'
-import {type PaperForm, withheld} from '../../platform/documents/index.ts'
+import {type PaperForm, unkeptIn, withheld} from '../../platform/documents/index.ts'
 import {translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
@@ -10,9 +10,10 @@ import {bangkokDay, bangkokMinute, type Day} from '../../platform/thai/day.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {linkClock} from './clock.ts'
 import {letterEnded} from './letter.actions.ts'
-import {linkById, originOf} from './link.store.ts'
+import {headOf} from './letter.ts'
+import {entriesOf, entryById, linkById, originOf} from './link.store.ts'
 import {linkAddress, linkPaper, linkSubject, namesInformant} from './link.ts'
-import type {EntryTable, LinkTable} from './tables.ts'
+import type {LinkTable} from './tables.ts'
 
 const thai = translator('th')
 const longDay = (day: Day) => formatDay(day, 'th', 'long')
@@ -67,14 +68,30 @@ export const letterForm: PaperForm = {
   unkept: async () => [],
 }
 
-export const reminderSheet = async (parts: Parts, link: LinkTable, {nth, onDay, dueOn}: EntryTable) => ({
-  ...(await frameOf(parts, parts.db, link, null)),
-  title: `${link.asked ? 'ขอทราบผลการดำเนินการ' : 'เร่งรัดการรายงานผล'} (ครั้งที่ ${nth})`,
-  date: longDay(onDay),
-  about: link.title,
-  refers: `ที่ ${link.letter} ลงวันที่ ${longDay(link.sentOn ?? onDay)}`,
-  due: longDay(dueOn ?? onDay),
-})
+/** Kept under the id of its entry. As in the first letter, the link's title is filled in when it is shown. */
+export const reminderForm: PaperForm = {
+  name: 'link-reminder',
+  view: 'damrongtham/link/reminder',
+  async draw(parts, db, id) {
+    const entry = await entryById(db, id)
+    const link = entry && (await linkById(db, entry.linkId))
+    if (!link) return null
+    const {nth, onDay, dueOn, letter} = entry
+    const moved = (await entriesOf(db, [link.id])).find((each) => each.kind === 'moved' && each.id < id)
+    const addressee = moved?.agencyId ? await headOf(parts, db, moved.agencyId) : link.addressee
+    const model = {
+      ...(await frameOf(parts, db, {...link, addressee}, null)),
+      title: `${link.asked ? 'ขอทราบผลการดำเนินการ' : 'เร่งรัดการรายงานผล'} (ครั้งที่ ${nth})`,
+      letter,
+      date: longDay(onDay),
+      about: withheld('title', ''),
+      refers: `ที่ ${link.letter} ลงวันที่ ${longDay(link.sentOn ?? onDay)}`,
+      due: longDay(dueOn ?? onDay),
+    }
+    return {model, named: []}
+  },
+  unkept: unkeptIn('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
+}
 
 /** Tells one wording of a letter from another. */
 const markOf = ({addressee, asked, title, what, spot, soFar, informant}: LinkTable): string =>

@@ -83,6 +83,6 @@ export async function linkDemo(parts: Parts, stories: readonly LinkStory[]): Pro
     }
     if (until !== 'sent') continue
     for (const day of [0, 1, 2].map((given) => clock.nextReminder(receivedOn, given)))
-      if (day !== null && day <= today) await on(day, officer, (work) => remind(work, clock, id))
+      if (day !== null && day <= today) await on(day, officer, (work) => remind(work, parts, clock, id))
   }
 }

@@ -1,6 +1,6 @@
 import {can} from '../../platform/access/ability.ts'
 import {decisionAddress, decisionsOf, lastWords} from '../../platform/decision/index.ts'
-import {showDocument, showIssued} from '../../platform/documents/index.ts'
+import {showIssued} from '../../platform/documents/index.ts'
 import {filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -16,9 +16,8 @@ import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {linkClock} from './clock.ts'
 import {entryRoutes} from './entry.routes.ts'
-import {informantParts, letterForm, reminderSheet} from './letter.paper.ts'
+import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {headOf} from './letter.ts'
 import {dayFacts, entryLine, fact, isInner, letterFacts, noticeOf, waysOf} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
 import {entrySubject, isWithAgency, linkAddress, linkBadge, linkSubject, linksAddress, namesInformant} from './link.ts'
@@ -120,12 +119,6 @@ async function showReminder(ctx: Ctx, parts: Parts): Promise<void> {
   const entries = await entriesOf(parts.db, [link.id])
   const reminder = entries.find(({kind, nth}) => kind === 'reminder' && String(nth) === ctx.params.nth)
   if (!reminder) throw notFound()
-  const heirId = entries.find(({kind}) => kind === 'moved')?.agencyId
-  const addressee = heirId ? await headOf(parts, parts.db, heirId) : link.addressee
-  await showDocument(
-    ctx,
-    parts,
-    'damrongtham/link/reminder',
-    await reminderSheet(parts, {...link, addressee}, reminder),
-  )
+  const since = reminder.letter === null ? [{text: wordsFor(ctx)('link.unnumbered'), href: null}] : []
+  await showIssued(ctx, parts, reminderForm, reminder.id, {fill: {title: link.title}, since})
 }

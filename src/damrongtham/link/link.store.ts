@@ -55,7 +55,7 @@ export const entries = withEvents('linkEntry', {
   own: ['recordedAt', 'recordedByName'],
   long: ['words'],
   untold: ['accountId', 'agencyId'],
-  as: {agencyName: 'nextAgency'},
+  as: {agencyName: 'nextAgency', letter: 'reminderNumber'},
   say: {onPaper: yes},
 })
 
@@ -81,6 +81,9 @@ export const originOf = (db: Reader, {originId}: Pick<LinkTable, 'originId'>) =>
 
 export const linksOf = (db: Reader, matterId: string) =>
   db.selectFrom('link').selectAll().where('matterId', '=', matterId).orderBy('id').execute()
+
+export const entryById = (db: Reader, id: string) =>
+  db.selectFrom('linkEntry').selectAll().where('id', '=', id).executeTakeFirst()
 
 /** The latest first. */
 export const entriesOf = (db: Reader, linkIds: string[]) =>

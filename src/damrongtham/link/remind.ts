@@ -1,11 +1,16 @@
 // Agencies that stay silent are reminded each night.
+import {keepIssued} from '../../platform/documents/index.ts'
 import type {JobRunner} from '../../platform/jobs/index.ts'
+import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {inWork, type Work} from '../../platform/work.ts'
+import {takeLetterNumber} from '../letter-number.ts'
 import {type LinkClock, linkClock} from './clock.ts'
 import {followAgencies} from './follow.ts'
 import {enter, lockLink} from './held.ts'
+import {reminderForm} from './letter.paper.ts'
 import {awaitedLinks, entriesOf} from './link.store.ts'
+import {linkSubject} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 function isOwed(clock: LinkClock, {lastNewsOn, reminders}: Pick<LinkTable, 'lastNewsOn' | 'reminders'>, today: Day) {
@@ -14,12 +19,16 @@ function isOwed(clock: LinkClock, {lastNewsOn, reminders}: Pick<LinkTable, 'last
 }
 
 /** Gives each reminder whose day has come, also those of nights on which nothing ran. @returns how many */
-export async function remind(work: Work, clock: LinkClock, id: string): Promise<number> {
+export async function remind(work: Work, parts: Parts, clock: LinkClock, id: string): Promise<number> {
   for (let given = 0; ; given += 1) {
     const {link} = await lockLink(work, id)
     if (link.state !== 'sent' || !isOwed(clock, link, work.today)) return given
     const nth = (await entriesOf(work.db, [id])).filter(({kind}) => kind === 'reminder').length + 1
-    await enter(work, link, {kind: 'reminder', nth, dueOn: link.dueOn}, {reminders: link.reminders + 1})
+    const holder = {subject: linkSubject, subjectId: id, label: 'หนังสือติดตามผลของศูนย์ดำรงธรรม'}
+    const letter = await takeLetterNumber(work, parts, link.unitId, holder)
+    const reminder = {kind: 'reminder', nth, dueOn: link.dueOn, letter} as const
+    const entryId = await enter(work, link, reminder, {reminders: link.reminders + 1})
+    await keepIssued(work, parts, reminderForm, entryId, {on: work.today})
   }
 }
 
@@ -30,7 +39,7 @@ export const remindNightly: JobRunner = async (parts, {caller, signal}) => {
   for (const link of await awaitedLinks(parts.db)) {
     if (signal.aborted) return null
     if (isOwed(clock, link, parts.clock.today()))
-      reminded += await inWork(parts, caller, (work) => remind(work, clock, link.id))
+      reminded += await inWork(parts, caller, (work) => remind(work, parts, clock, link.id))
   }
   return {reminded}
 }

@@ -78,6 +78,8 @@ export type EntryTable = Recorded & {
   onPaper: number
   /** Which reminder of this link it is. */
   nth: number | null
+  /** A reminder's number in the register of outgoing letters; null for one from before they had numbers. */
+  letter: string | null
   dueOn: Day | null
   /** The right addressee, or the successor. */
   agencyId: string | null

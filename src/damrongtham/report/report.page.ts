@@ -63,9 +63,9 @@ export const notesOf = ({period, counts}: Read, t: Translate): string[] => [
   t('centreReport.note.handedOver', {count: counts.handedOver}),
 ]
 
-export function sheetOf(read: Read, lang: Lang, t: Translate) {
+export function sheetOf(read: Read, sending: readonly string[], lang: Lang, t: Translate) {
   const {head, rows} = gridOf(read.counts, [...natures, ...progressColumns], t)
-  const notes = [titleOf(read.period, lang, t), ...notesOf(read, t)]
+  const notes = [titleOf(read.period, lang, t), ...notesOf(read, t), ...sending]
   return {headings: head, widths: [34], rows: [...rows, [], ...notes.map((note) => [note])]}
 }
 

@@ -1,13 +1,19 @@
 // The table on paper: alone, under the memo to the governor, or under the letter to the ministry.
 import {memo, postOf, text} from '../../platform/decision/index.ts'
+import type {PaperForm} from '../../platform/documents/index.ts'
 import {translator} from '../../platform/messages/index.ts'
+import {readSetting} from '../../platform/settings/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {formatNumber} from '../../platform/thai/digits.ts'
 import {notesOf, periodName, type Read, tablesOf, titleOf} from './report.page.ts'
 import {reportAddress} from './report.ts'
+import {sentReportById} from './sent-report.store.ts'
+import {countsSent, periodSent, type SentReport} from './sent-report.ts'
 
 export const papers = ['print', 'memo', 'letter'] as const
+
+export type PaperName = (typeof papers)[number]
 
 const matters = (count: number) => `${formatNumber(count)} เรื่อง`
 
@@ -26,7 +32,8 @@ function summaryOf({period, counts: {total, rows, handedOver}}: Read): string[] 
   ]
 }
 
-export function reportPaper(kind: (typeof papers)[number], read: Read, office: string, today: Day) {
+/** Without `sent` it is a draft, whose number is blank. */
+export function reportPaper(kind: PaperName, read: Read, office: string, day: Day, sent?: SentReport) {
   const t = translator('th')
   const [names, province] = [{office, unit: office}, office.replace(/^สำนักงาน/, '')]
   const [title, isMemo] = [titleOf(read.period, 'th', t), kind === 'memo']
@@ -34,7 +41,7 @@ export function reportPaper(kind: (typeof papers)[number], read: Read, office: s
   const document = {
     opening:
       `${isMemo ? centre : province}ขอรายงานผลการดำเนินงาน${isMemo ? '' : `ของ${centre} `}` +
-      `ประจำ${periodName(read.period, 'th', t)} รายละเอียดตามตารางที่แนบ สรุปได้ดังนี้`,
+      `ประจำ${periodName(read.period, 'th', t)} ${sent?.reason ? `แทนรายงานฉบับก่อน เนื่องจาก${sent.reason} ` : ''}รายละเอียดตามตารางที่แนบ สรุปได้ดังนี้`,
     blocks: summaryOf(read).map((words) => text(words)),
     closing: 'จึงเรียนมาเพื่อโปรดทราบ',
   }
@@ -42,7 +49,7 @@ export function reportPaper(kind: (typeof papers)[number], read: Read, office: s
     ? {from: `${office} กลุ่มงานศูนย์ดำรงธรรมจังหวัด`, to: postOf('governor', names)}
     : {from: `ศาลากลาง${province}`, to: 'ปลัดกระทรวงมหาดไทย'}
   return {
-    ...memo({title, day: today, document, ...head}),
+    ...memo({title, day, document, ...head, letter: (isMemo ? sent?.memoNumber : sent?.letterNumber) ?? null}),
     isMemo,
     isLetter: kind === 'letter',
     signer: postOf(isMemo ? 'head-of-office' : 'governor', names),
@@ -52,3 +59,18 @@ export function reportPaper(kind: (typeof papers)[number], read: Read, office: s
     notes: notesOf(read, t),
   }
 }
+
+const formOf = (kind: PaperName): PaperForm => ({
+  name: `centre-report-${kind}`,
+  view: 'damrongtham/report/print',
+  async draw(_parts, db, id) {
+    const sent = await sentReportById(db, id)
+    if (!sent) return null
+    const office = await readSetting(db, 'office.name', sent.sentOn)
+    const read = {period: periodSent(sent), counts: countsSent(sent)}
+    return {model: reportPaper(kind, read, office, sent.sentOn, sent), named: []}
+  },
+  unkept: async () => [],
+})
+
+export const reportForms = {print: formOf('print'), memo: formOf('memo'), letter: formOf('letter')}

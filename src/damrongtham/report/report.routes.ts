@@ -1,5 +1,5 @@
 import {canSome} from '../../platform/access/ability.ts'
-import {showDocument} from '../../platform/documents/index.ts'
+import {showDocument, showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
@@ -13,24 +13,39 @@ import {listsOn} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {agenciesPage, readAgencies} from './agencies.page.ts'
 import {reportPage, sheetOf, titleOf} from './report.page.ts'
-import {papers, reportPaper} from './report.paper.ts'
+import {type PaperName, papers, reportForms, reportPaper} from './report.paper.ts'
 import {countMatters, countPlaces} from './report.store.ts'
 import {agenciesAddress, originsOf, periodOf, reportsAddress, tableOf, yearPeriod} from './report.ts'
+import {countProvince} from './sent-report.actions.ts'
+import {compared, sendingLines, sendingLinks, sendingNotice} from './sent-report.page.ts'
+import {sendingRoutes} from './sent-report.routes.ts'
+import {sentReportOf} from './sent-report.store.ts'
+import {countsSent, hasEnded, sentReportSubject} from './sent-report.ts'
 
 export function reportRoutes(router: Routes, parts: Parts): void {
   router.get(reportsAddress, (ctx) => showReport(ctx as Ctx, parts))
   for (const kind of papers) router.get(`${reportsAddress}/${kind}`, (ctx) => showPaper(ctx as Ctx, parts, kind))
   router.get(`${reportsAddress}/export.xlsx`, (ctx) => sendTable(ctx as Ctx, parts))
+  sendingRoutes(router, parts)
   router.get(agenciesAddress, (ctx) => showAgencies(ctx as Ctx, parts))
 }
 
-/** @throws Refusal not-found */
+/**
+ * A period that was sent has the numbers that went out. Only the centre may ask for today's instead (`?view=today`),
+ * before it sends a correction.
+ * @throws Refusal not-found
+ */
 async function readReport(ctx: Ctx, {db, clock}: Parts) {
   const [{ability}, today] = [ctx.state.caller, clock.today()]
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
   const period = periodOf(queryOf(ctx), today)
-  const [lists, groups] = await Promise.all([listsOn(db, today), countMatters(db, ability, period)])
-  return {period, today, lists, counts: tableOf(groups, lists.topics)}
+  const isEnded = hasEnded(period, today)
+  const sends = canSome(ability, 'keep', sentReportSubject)
+  const [lists, report] = await Promise.all([listsOn(db, today), isEnded ? sentReportOf(db, ability, period) : null])
+  const isToday = !report || (sends && queryOf(ctx).view === 'today')
+  const counts = isToday ? tableOf(await countMatters(db, ability, period), lists.topics) : countsSent(report)
+  const sent = report ? compared(report, await countProvince(db, report.unitId, period, today)) : null
+  return {period, today, lists, counts, report, sent, isEnded, isToday, sends}
 }
 
 async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
@@ -43,18 +58,27 @@ async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
   )
   const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
   const tabs = centreTabs(caller.ability, reportsAddress, t)
-  show(ctx, parts, 'damrongtham/report/show', {...reportPage({...read, origins, least}, lang, t), tabs})
+  show(ctx, parts, 'damrongtham/report/show', {
+    ...reportPage({...read, origins, least}, lang, t),
+    tabs,
+    sent: read.sent,
+    notice: sendingNotice(read, t),
+    sending: read.sends ? sendingLinks(read.period, read, t) : [],
+  })
 }
 
-async function showPaper(ctx: Ctx, parts: Parts, kind: (typeof papers)[number]): Promise<void> {
+async function showPaper(ctx: Ctx, parts: Parts, kind: PaperName): Promise<void> {
   const read = await readReport(ctx, parts)
+  const since = sendingLines({...read, isToday: false}, wordsFor(ctx)).map((text) => ({text, href: null}))
+  // the lines are about the latest edition
+  if (read.report) return showIssued(ctx, parts, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
   const office = await readSetting(parts.db, 'office.name', read.today)
-  await showDocument(ctx, parts, 'damrongtham/report/print', reportPaper(kind, read, office, read.today))
+  await showDocument(ctx, parts, 'damrongtham/report/print', reportPaper(kind, read, office, read.today), since)
 }
 
 async function sendTable(ctx: Ctx, parts: Parts): Promise<void> {
   const [read, t, {lang}] = [await readReport(ctx, parts), wordsFor(ctx), ctx.state]
-  const bytes = await writeWorkbook({sheet: t('centreReport.centre'), ...sheetOf(read, lang, t)})
+  const bytes = await writeWorkbook({sheet: t('centreReport.centre'), ...sheetOf(read, sendingLines(read, t), lang, t)})
   sendWorkbook(ctx, titleOf(read.period, lang, t), bytes)
 }
 

@@ -1,17 +1,25 @@
 // Each count is one statement, however many matters there are.
-import {sql} from 'kysely'
+import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Ability} from '../../platform/access/ability.ts'
 import {amongFew, visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {Group, Period, PlaceGroup} from './report.ts'
 
+/** The matters that a reader knows of, or all of a province for the report that goes out in its name. */
+type Scope = Ability | {provinceId: string}
+
+const inScope = (scope: Scope) =>
+  'provinceId' in scope
+    ? sql<SqlBool>`matter.unit_id = ${scope.provinceId}`
+    : visible(scope, 'know', matterSubject, 'matter')
+
 /** The matters that had come by the end of a period, as they stood then. */
-const standingAt = (db: Reader, ability: Ability, action: string, {until}: Period) =>
+const standingAt = (db: Reader, among: Expression<SqlBool>, {until}: Period) =>
   db
     .selectFrom('matter')
     .innerJoin('matterStanding as standing', 'standing.matterId', 'matter.id')
-    .where(amongFew(visible(ability, action, matterSubject, 'matter')))
+    .where(amongFew(among))
     .where('matter.receivedOn', '<=', until)
     .where('standing.fromDay', '<=', until)
     .where('standing.toDay', '>=', until)
@@ -20,11 +28,11 @@ const counted = <Row extends {count: unknown}>(rows: Row[]) => rows.map((row) =>
 const count = sql<number>`count(*)`.as('count')
 
 /** Those that came in the period, and the earlier ones that were not ended before it. */
-export function tableQuery(db: Reader, ability: Ability, period: Period) {
+export function tableQuery(db: Reader, scope: Scope, period: Period) {
   const {from, until} = period
   const progress = sql<Group['progress']>`case when matter.state = 'handed-over' then 'handed-over'
     when standing.closed_on > ${until} then 'working' else standing.progress end`
-  return standingAt(db, ability, 'know', period)
+  return standingAt(db, inScope(scope), period)
     .where((where) =>
       where.or([
         where('matter.receivedOn', '>=', from),
@@ -39,14 +47,14 @@ export function tableQuery(db: Reader, ability: Ability, period: Period) {
     .groupBy(['standing.topic', 'standing.nature', 'stood', 'isNew'])
 }
 
-export async function countMatters(db: Reader, ability: Ability, period: Period): Promise<Group[]> {
-  const rows = await tableQuery(db, ability, period).execute()
+export async function countMatters(db: Reader, scope: Scope, period: Period): Promise<Group[]> {
+  const rows = await tableQuery(db, scope, period).execute()
   return counted(rows).map(({stood, isNew, ...row}) => ({...row, progress: stood, isNew: Number(isNew)}))
 }
 
 /** What the table counts as received. */
 const received = (db: Reader, ability: Ability, action: string, period: Period) =>
-  standingAt(db, ability, action, period)
+  standingAt(db, visible(ability, action, matterSubject, 'matter'), period)
     .where('matter.receivedOn', '>=', period.from)
     .where('matter.state', '!=', 'handed-over')
     .where('standing.progress', '!=', 'joined')

@@ -17,6 +17,7 @@ export {beginYear} from './register.actions.ts'
 export {nextOrderNumber} from './register.store.ts'
 export {
   certificateRegister,
+  letterRegister,
   orderRegister,
   paperYears,
   readPaperNumber,

@@ -22,6 +22,9 @@ export const orderRegister = 'order'
 /** The register of certificates (หนังสือรับรอง), which have numbers of their own. */
 export const certificateRegister = 'certificate'
 
+/** The register of outgoing letters (หนังสือส่งออก). */
+export const letterRegister = 'letter'
+
 const highest = 999_999
 
 /** The year whose register a day belongs to: the calendar year, in the Buddhist Era. */

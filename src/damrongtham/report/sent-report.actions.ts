@@ -1,0 +1,53 @@
+import {lockProvince} from '../../personnel/index.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {keepIssued} from '../../platform/documents/index.ts'
+import {newId} from '../../platform/ids.ts'
+import {translator} from '../../platform/messages/index.ts'
+import {conflict, invalidField} from '../../platform/refusal.ts'
+import type {Parts} from '../../platform/slice.ts'
+import type {Day} from '../../platform/thai/day.ts'
+import type {Work} from '../../platform/work.ts'
+import {takeLetterNumber} from '../letter-number.ts'
+import {listsOn} from '../lists.ts'
+import {titleOf} from './report.page.ts'
+import {reportForms} from './report.paper.ts'
+import {countMatters} from './report.store.ts'
+import {type Period, tableOf} from './report.ts'
+import {sentReportOf, sentReports} from './sent-report.store.ts'
+import {countsSent, fingerprint, hasEnded, periodKey, sentReportSubject} from './sent-report.ts'
+
+/** What would be sent today: all matters of the province, whoever asks. */
+export const countProvince = async (db: Reader, provinceId: string, period: Period, today: Day) =>
+  tableOf(await countMatters(db, {provinceId}, period), (await listsOn(db, today)).topics)
+
+/** `seen` is the fingerprint of the numbers on the form; a program sends none. `version` is 0 for the first sending. */
+type Sending = {seen: string | null; version: number; reason: string | null}
+
+/** Numbers the memo and the letter, and keeps them with the table. @throws Refusal forbidden, conflict, invalid */
+export async function sendReport(work: Work, parts: Parts, unitId: string, period: Period, input: Sending) {
+  work.require('keep', sentReportSubject, {unitId})
+  if (!hasEnded(period, work.today)) throw conflict('centreReport.problem.notEnded')
+  await lockProvince(work.db, unitId)
+  const earlier = await sentReportOf(work.db, work.ability, period)
+  if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
+  const counts = await countProvince(work.db, unitId, period, work.today)
+  if (input.seen && input.seen !== fingerprint(counts)) throw conflict('centreReport.problem.changed')
+  if (earlier && fingerprint(countsSent(earlier)) === fingerprint(counts)) throw conflict('centreReport.problem.same')
+  if (earlier && !input.reason) throw invalidField('reason', 'form.required')
+
+  const id = earlier?.id ?? newId()
+  const holder = {subject: sentReportSubject, subjectId: id, label: titleOf(period, 'th', translator('th'))}
+  const row = {
+    unitId,
+    period: periodKey(period),
+    counts: JSON.stringify(counts),
+    sentOn: work.today,
+    memoNumber: await takeLetterNumber(work, parts, unitId, holder),
+    letterNumber: await takeLetterNumber(work, parts, unitId, holder),
+    reason: earlier ? input.reason : null,
+  }
+  if (earlier) await sentReports.put(work, earlier, row, 'corrected')
+  else sentReports.tell(work, {id, unitId}, 'sent', (await sentReports.insert(work, row, id)).said)
+  for (const form of Object.values(reportForms))
+    await keepIssued(work, parts, form, id, {on: work.today, reason: row.reason})
+}

@@ -1,0 +1,28 @@
+import type {Ability} from '../../platform/access/ability.ts'
+import type {Reader} from '../../platform/db/database.ts'
+import {noun} from '../../platform/noun.ts'
+import {type Period, reportsAddress} from './report.ts'
+import {periodKey, sentReportSubject} from './sent-report.ts'
+
+export const sentReports = noun('centreReport', {
+  subject: sentReportSubject,
+  event: 'damrongtham.report',
+  name: 'memoNumber',
+  // the papers that are kept with it have the numbers
+  untold: ['counts'],
+  page: {
+    label: 'centreReport.one',
+    words: 'centreReport',
+    href: () => reportsAddress,
+    abilities({allow, provinces}) {
+      allow(['read', 'keep'], sentReportSubject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
+      allow('read', sentReportSubject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
+    },
+  },
+})
+
+export const sentReportOf = (db: Reader, ability: Ability, period: Period) =>
+  sentReports.all(db, ability).where('period', '=', periodKey(period)).executeTakeFirst()
+
+export const sentReportById = (db: Reader, id: string) =>
+  db.selectFrom('centreReport').selectAll().where('id', '=', id).executeTakeFirst()
