@@ -25,7 +25,7 @@ const untold: Reasons = {
     'register.lastNumber official.positionId meeting.members meeting.present',
   'names the live pages that its kept copy holds': 'disclosure.pages',
   'is copied from the list of the year, whose source is told':
-    'duty.listHash duty.more dutyItem.kind dutyItem.listed dutyItem.page dutyItem.yearsBack',
+    'duty.listHash duty.more dutyItem.kind dutyItem.listed dutyItem.page dutyItem.yearsBack dutyItem.doneBy',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page',
