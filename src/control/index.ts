@@ -1,11 +1,11 @@
 // Internal control and risk management: what agencies assess, auditors review and the governor certifies.
-import {dutySubject} from '../duties/index.ts'
+import {type CompletingSlice, dutySubject} from '../duties/index.ts'
 import {canSome} from '../platform/access/ability.ts'
 import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
-import type {Slice} from '../platform/slice.ts'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
+import {completions} from './completions.ts'
 import {assessmentSubject, controlAddress, matters, reportSubject} from './control.ts'
 import {judgedPlan, judgedReport} from './judged.ts'
 import {plans} from './plan/plan.store.ts'
@@ -14,8 +14,10 @@ import {reports, reviews} from './report/report.store.ts'
 const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
 
 const yearPanels = later(async () => (await import('./overview.page.ts')).yearPanels)
+const lateNews = later(async () => (await import('./assessment/monday.ts')).mondayNews)
+const riskNews = later(async () => (await import('./plan/monday.ts')).mondayNews)
 
-export const control: Slice = {
+export const control: CompletingSlice = {
   name: 'control',
   abilities,
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
@@ -32,13 +34,14 @@ export const control: Slice = {
   judged: [judgedReport, judgedPlan],
   calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./my-work.ts')).tasks),
-  monday: later(async () => (await import('./plan/monday.ts')).mondayNews),
+  monday: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
   async panels(parts, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)
       return [{view: 'control/_recalled', model: {}}]
     return of.subject === dutySubject ? yearPanels(parts, caller, of, lang) : []
   },
   live: Object.fromEntries(live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])])),
+  completions,
   papers: {
     [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificatePaper,
     [matters.plan]: async () => (await import('./plan/plan.paper.ts')).planPapers.plan,

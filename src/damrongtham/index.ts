@@ -15,6 +15,7 @@ import {deskAddress, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
 import {layouts} from './outside/outside.store.ts'
 import {centreRecords} from './records-begin.store.ts'
+import {sentReports} from './report/sent-report.store.ts'
 import {tellDoor} from './tell/tell.door.ts'
 import {judgedMatters} from './telling/judged.ts'
 import {resultListener} from './telling/listener.ts'
@@ -44,6 +45,7 @@ export const damrongtham: Slice = {
     ...visitRecords,
     ...outings.record,
     ...layouts.record,
+    ...sentReports.record,
     ...counter.records,
     ...link.linkRecords,
   },
@@ -105,6 +107,8 @@ export const damrongtham: Slice = {
   sends: async () => [
     ...(await counter.sends()),
     await link.linkLetter(),
+    await link.linkReminder(),
+    ...Object.values((await import('./report/report.paper.ts')).reportForms),
     (await import('./telling/letter.ts')).tellingLetter,
   ],
   demo: async (parts) => (await import('./demo.ts')).demo(parts),

@@ -50,6 +50,7 @@ export const performance: Slice = {
   offers: {Agreement: offeredAgreements},
   calendar: {entries: later(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
+  monday: later(async () => (await import('./dashboard/monday.ts')).mondayNews),
   jobs: {
     [makeFormsJob]: later(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
     [followJob]: later(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),
@@ -59,6 +60,7 @@ export const performance: Slice = {
   },
   sends: async () => [
     (await import('./paper/agreement.paper.ts')).agreementSheet,
+    (await import('./paper/report.paper.ts')).reportSheet,
     (await import('./round/announcement.paper.ts')).announcement,
     (await import('./calibration/honours/index.ts')).honoursList,
   ],

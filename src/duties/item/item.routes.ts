@@ -11,6 +11,7 @@ import {type EvidenceTable, evidenceAddress, evidenceSubject, itemAddress, itemS
 import {doubtOf} from '../list/doubt.ts'
 import {works} from '../works.ts'
 import {openedItem, sectionsOf} from '../year/opened.ts'
+import {completionsOf} from './completion.ts'
 import {hasOwnAnswer} from './item-form.ts'
 import {standingOfItem} from './standing.store.ts'
 import {itemRows} from './standing.ts'
@@ -63,6 +64,14 @@ async function evidenceShown({parts, caller, duty, may, t, item}: Opened, rows: 
   })
 }
 
+/** Which record has finished the item, or will. A name that no slice knows finishes nothing. */
+function recordNotice({item: {doneBy, recordOn, state}, parts, t}: Opened) {
+  if (!completionsOf(parts.slices).some(([name]) => name === doneBy)) return null
+  if (!recordOn && state !== 'open') return null
+  const text = t(recordOn ? 'dutyItem.byRecord' : 'dutyItem.awaitsRecord', {record: t(`dutyItem.record.${doneBy}`)})
+  return {tone: recordOn ? 'good' : 'info', title: null, text, items: []}
+}
+
 async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
   const opened = await openedItem(ctx, parts)
   const {item, duty, caller, lang, t, above} = opened
@@ -87,6 +96,7 @@ async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
     badge: row?.badge ?? null,
     demands: (JSON.parse(item.demands) as string[]).map((text) => ({text, met: met.includes(text)})),
     doubt: doubtOf(duty, t),
+    record: recordNotice(opened),
     evidence: await evidenceShown(opened, rows),
     ...sectionsOf(section, waysOf(opened, shown, await hasOwnAnswer(parts.db, opened))),
     facts: [
