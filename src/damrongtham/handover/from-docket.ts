@@ -62,10 +62,12 @@ async function takeFromDocket(work: Work, parts: Parts, docketId: string, ties: 
     await attachAll(work, [file], owner)
 }
 
-async function begin(work: Work, parts: Parts, {unitId}: Part, title: string): Promise<MatterTable> {
+async function begin(work: Work, parts: Parts, part: Part, title: string): Promise<MatterTable> {
+  const {unitId} = part
+  const earlier = {firstReceivedOn: part.receivedOn, firstToldOn: part.toldOn}
   const arrival = {unitId, receivedOn: work.today, channel: thai('handover.came.channel'), nature: 'complaint'} as const
   const unknown = {petitionerKind: 'unnamed', replyWay: 'none', mayShare: 0, urgent: 0} as const
-  return (await beginMatter(work, parts, {...arrival, ...unknown, title, what: title})).matter
+  return (await beginMatter(work, parts, {...arrival, ...earlier, ...unknown, title, what: title})).matter
 }
 
 /** His code goes on working. @returns what the matter says of him */

@@ -12,7 +12,7 @@ import {filesIn} from '../hiding/hiding.actions.ts'
 import {entriesOf, linksOf} from '../link/link.store.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
-import {matterNumber} from '../matter/matter.ts'
+import {answerClock, matterNumber} from '../matter/matter.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {taken, takenAt} from '../mobile/outing.store.ts'
@@ -52,7 +52,8 @@ export async function handOver(work: Work, parts: Parts, id: string, {version, .
     ...given,
     unitId: matter.unitId,
     number: matterNumber(matter),
-    centreOn: matter.receivedOn,
+    centreOn: answerClock(matter).from,
+    toldOn: answerClock(matter).toldOn,
     matters: all.map(({handed}) => handed) as [Handed],
   })
   for (const [at, {row, petitioner, written, files}] of all.entries()) {

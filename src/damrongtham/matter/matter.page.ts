@@ -21,7 +21,7 @@ type Beside = {
 export function matterPage({matter, lang, t}: Reading, {added, notes, files, noteFiles}: Beside) {
   const fact = (name: string, value: string | null) =>
     value ? [{label: t(`matter.field.${name}`), value, href: null, note: null}] : []
-  const day = (name: 'receivedOn' | 'toldOn' | 'closedOn') =>
+  const day = (name: 'receivedOn' | 'firstReceivedOn' | 'toldOn' | 'firstToldOn' | 'closedOn') =>
     fact(name, matter[name] && formatDay(matter[name], lang, 'long'))
   const ways = added.flatMap(({ways = []}) => ways)
   const panels = (place: 'top' | 'main' | 'aside') => added.flatMap((each) => each[place] ?? [])
@@ -53,6 +53,8 @@ export function matterPage({matter, lang, t}: Reading, {added, notes, files, not
     })),
     facts: [
       ...day('receivedOn'),
+      ...day('firstReceivedOn'),
+      ...day('firstToldOn'),
       ...fact('channel', matter.channel),
       ...fact('nature', t(`matter.nature.${matter.nature}`)),
       ...fact('topic', matter.topic),

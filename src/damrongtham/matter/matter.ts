@@ -1,5 +1,7 @@
 // A matter (เรื่องร้องทุกข์) is what somebody brings to the Damrongtham centre: a trouble, a question, a suggestion.
+
 import type {Translate} from '../../platform/messages/index.ts'
+import type {Day} from '../../platform/thai/day.ts'
 
 export const matterSubject = 'Matter'
 export const noteSubject = 'MatterNote'
@@ -41,6 +43,14 @@ export const matterStates = [...openStates, 'closed', 'joined', 'handed-over'] a
 export type MatterState = (typeof matterStates)[number]
 
 export const isOpen = ({state}: {state: MatterState}): boolean => openStates.some((open) => open === state)
+
+type Days = {receivedOn: Day} & Record<'toldOn' | 'firstReceivedOn' | 'firstToldOn', Day | null>
+
+/** The time for an answer runs from the day on which the office first had the matter, in whichever of its groups. */
+export const answerClock = (matter: Days) => ({
+  from: matter.firstReceivedOn ?? matter.receivedOn,
+  toldOn: matter.firstToldOn ?? matter.toldOn,
+})
 
 export const outcomes = ['solved', 'advised', 'not-solved', 'withdrawn', 'in-court', 'referred', 'rejected'] as const
 export type Outcome = (typeof outcomes)[number]

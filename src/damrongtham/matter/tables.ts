@@ -37,6 +37,9 @@ export type MatterTable = Recorded & {
   agencyId: string | null
   /** When the petitioner first heard of its progress or its end. */
   toldOn: Day | null
+  /** For one that the HR group had first: when it came there, and when he first heard from there. */
+  firstReceivedOn: Day | null
+  firstToldOn: Day | null
   outcome: Outcome | null
   closedOn: Day | null
   joinedToId: string | null

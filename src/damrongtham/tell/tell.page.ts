@@ -17,7 +17,7 @@ import {readSettings} from '../../platform/settings/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays} from '../../platform/thai/day.ts'
 import {listsOn} from '../lists.ts'
-import {isOpen} from '../matter/matter.ts'
+import {answerClock, isOpen} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {worded} from '../telling/telling.form.ts'
 import {closingWords} from '../telling/telling.page.ts'
@@ -44,18 +44,18 @@ export async function tellPage(parts: Parts, ticket: string, given: Given, t: Tr
 async function standing(parts: Parts, way: MatterTable[]) {
   const {db} = parts
   const now = way.at(-1) as MatterTable
-  const isUntold = isOpen(now) && way.every(({toldOn}) => toldOn === null) && now.replyWay !== 'none'
+  const isUntold = isOpen(now) && way.every((each) => answerClock(each).toldOn === null) && now.replyWay !== 'none'
   const ids = way.map(({id}) => id)
   const [told, closing, result, days, names] = await Promise.all([
     notesOfKind(db, ids, ['told']),
     closingWords(parts, now),
     resultOf(db, now.id),
-    isUntold ? numberInForce(parts, db, tellingRule, now.receivedOn) : null,
+    isUntold ? numberInForce(parts, db, tellingRule, answerClock(now).from) : null,
     now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(parts, db, now.agencyId) : null,
   ])
   return {
     agency: names?.unit ?? null,
-    dueOn: days === null ? null : addDays(now.receivedOn, days),
+    dueOn: days === null ? null : addDays(answerClock(now).from, days),
     closedOn: now.closedOn,
     told: told.map(({onDay, words}) => ({onDay, words})),
     closing: told.some(({words}) => words === closing) ? null : closing,

@@ -2,7 +2,7 @@
 import {complaintSubject} from '../../integrity/index.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import type {JudgedSubject} from '../../platform/slice.ts'
-import {isOpen, matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {answerClock, isOpen, matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
 import {mattersToJudge} from './telling.store.ts'
 import {tellingRule, thai} from './telling.ts'
 
@@ -19,9 +19,9 @@ export const judgedMatters: JudgedSubject = {
       unitId: matter.unitId,
       label: thai('matter.title', {number: matterNumber(matter)}),
       facts: {
-        receivedOn: matter.receivedOn,
+        receivedOn: answerClock(matter).from,
         reachable: matter.replyWay !== 'none' && (matter.outcome !== 'withdrawn' || matter.toldOn !== null),
-        acknowledgedOn: matter.toldOn,
+        acknowledgedOn: answerClock(matter).toldOn,
         progressToldOn: null,
         // its topic says so, unless whoever sorted it wrote why it is not
         againstOfficialUnderGovernor: isOpen(matter) && forHr.includes(matter.topic ?? '') && !matter.hasReason,

@@ -4,7 +4,7 @@ import {canSome} from '../../platform/access/ability.ts'
 import type {Parts, Task} from '../../platform/slice.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import type {Caller} from '../../platform/work.ts'
-import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {answerClock, matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
 import {unanswered, waitingMatters} from './telling.store.ts'
 import {closedBy, tellingRule} from './telling.ts'
 
@@ -30,10 +30,12 @@ export async function tellingTasks(parts: Parts, {ability}: Caller): Promise<Tas
     waitingMatters(db, ability, most),
     unanswered(db, ability, addDays(clock.today(), -recentDays), most),
   ])
-  const daysOf = ({toldOn, replyWay, receivedOn}: Waiting, cameOn: Day) =>
-    toldOn === null && replyWay !== 'none'
-      ? {dueOn: addDays(receivedOn, inForce(tellingRule, receivedOn) ?? 0)}
+  const daysOf = (matter: Waiting, cameOn: Day) => {
+    const {from, toldOn} = answerClock(matter)
+    return toldOn === null && matter.replyWay !== 'none'
+      ? {dueOn: addDays(from, inForce(tellingRule, from) ?? 0)}
       : {cameOn}
+  }
   const tasks = waiting.flatMap((matter): Task[] => {
     const {state, receivedOn, replyWay, toldOn} = matter
     if (state === 'new') return [taskOf(matter, 'sort', daysOf(matter, receivedOn))]

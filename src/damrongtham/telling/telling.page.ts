@@ -7,7 +7,7 @@ import {disputeAwaits} from '../consumer/under-way.ts'
 import {below} from '../desk/matter-form.ts'
 import {entriesOf, linksOf} from '../link/link.store.ts'
 import {isLive} from '../link/link.ts'
-import {isOpen} from '../matter/matter.ts'
+import {answerClock, isOpen} from '../matter/matter.ts'
 import type {Section, Way} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
@@ -47,8 +47,9 @@ export async function usualWords(parts: Parts, matter: MatterTable): Promise<str
 
 export const tellingSection: Section = async ({parts, matter, may, t}) => {
   const {db} = parts
-  const {id, receivedOn} = matter
-  const isOwed = isOpen(matter) && matter.toldOn === null && matter.replyWay !== 'none'
+  const {id} = matter
+  const {from: receivedOn, toldOn} = answerClock(matter)
+  const isOwed = isOpen(matter) && toldOn === null && matter.replyWay !== 'none'
   const [told, joined, days] = await Promise.all([
     tellingsOf(db, [id]),
     joinedTo(db, id),

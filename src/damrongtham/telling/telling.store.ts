@@ -79,6 +79,7 @@ const kept = (db: Reader, ability: Ability) =>
   db
     .selectFrom('matter')
     .select(['matter.id', 'number', 'fiscalYear', 'receivedOn', 'title', 'state', 'nature', 'replyWay', 'toldOn'])
+    .select(['firstReceivedOn', 'firstToldOn'])
     .select((select) => hasResult(select).as('hasResult'))
     .where(visible(ability, 'keep', matterSubject, 'matter'))
 
@@ -130,6 +131,7 @@ export function mattersToJudge(db: Reader, which: Parameters<JudgedSubject['fact
   const query = db
     .selectFrom('matter')
     .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])
+    .select(['firstReceivedOn', 'firstToldOn'])
     .select(({exists, selectFrom}) =>
       exists(
         selectFrom('matterNote')

@@ -1,4 +1,5 @@
 // All that passes between a docket and the Damrongtham centre.
+
 import type {Reader} from '../../platform/db/database.ts'
 import {type CleanedUpload, cleanUploads} from '../../platform/files/clean/index.ts'
 import {attachAll, filesOfRecords} from '../../platform/files/index.ts'
@@ -15,6 +16,7 @@ import type {Details} from '../docket/details.ts'
 import {beginDocket} from '../docket/docket.actions.ts'
 import {type Category, type Desk, docketSubject, stepSubject} from '../docket/docket.ts'
 import {lockDocket} from '../docket/held.ts'
+import {complaintFacts} from '../judged/facts.ts'
 import {thai} from '../step/paper.ts'
 import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
 import {stepsForCentre} from './centre.store.ts'
@@ -38,6 +40,8 @@ export type Handing = {
   /** The centre's number, and the day on which it received the matter. */
   number: string
   centreOn: Day
+  /** When the petitioner was first told. */
+  toldOn: Day | null
   category: Category
   against: string
   named: readonly Desk[]
@@ -52,7 +56,7 @@ const pen = ' '.repeat(46)
  * @returns its id, and for each matter that of its complainant
  */
 export async function takeFromCentre(work: Work, parts: Parts, handing: Handing) {
-  const {unitId, number, centreOn, category, named, matters} = handing
+  const {unitId, number, centreOn, toldOn, category, named, matters} = handing
   const [first] = matters
   const without = (text: string) => matters.reduce((left, {identity}) => withoutWriter(left, identity), text)
   const texts = {
@@ -67,7 +71,7 @@ export async function takeFromCentre(work: Work, parts: Parts, handing: Handing)
   const entry = {kind: 'complaint' as const, unitId, category, receivedOn, anonymous, ...arrival, ...texts}
   const {docket} = await beginDocket(work, entry, {named})
   const write = async (step: NewStep) => writeStep(work, atWork(work, parts, await lockDocket(work, docket.id)), step)
-  await write(handOver(docket, {centreOn, handedBy: work.actor.name, takenBy: pen}))
+  await write(handOver(docket, {centreOn, toldOn, handedBy: work.actor.name, takenBy: pen}))
   const letterHash = letterHashOf(parts.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)
   const complainantIds: string[] = []
   for (const matter of matters) {
@@ -121,7 +125,9 @@ export async function newsForCentre({db}: {db: Reader}, docketIds: string[]) {
  * `barred`: the accounts that may not learn of it.
  */
 export async function partForCentre(work: Work, {keys}: Parts, docketId: string) {
-  const {docket, steps, bars} = await lockDocket(work, docketId)
+  const dossier = await lockDocket(work, docketId)
+  const {docket, steps, bars} = dossier
+  const {receivedOn, acknowledgedOn, progressToldOn} = complaintFacts(dossier)
   const added = steps.filter(({kind}) => kind === 'added')
   const ofAdded = added.map(({id}) => id)
   const files = [
@@ -130,6 +136,8 @@ export async function partForCentre(work: Work, {keys}: Parts, docketId: string)
   ]
   return {
     unitId: docket.unitId,
+    receivedOn,
+    toldOn: [acknowledgedOn, progressToldOn].filter((day) => day !== null).sort()[0] ?? null,
     title: docket.title,
     what: [docket.what, docket.whenWhere, ...added.map(({words}) => words)].filter(Boolean).join('\n\n'),
     memorandum: steps.findLast(({kind}) => kind === 'sent-on')?.words ?? null,

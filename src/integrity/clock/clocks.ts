@@ -51,7 +51,7 @@ function ofComplaint(dossier: Dossier, start: Start): Clock[] {
   const [screened] = within(dossier, 'screened', 'joined', 'finding-received')
   const whose = within(dossier, 'fact-finding-ordered').length > 0 ? 'committee' : 'office'
   return [
-    ...start('screen', receivedOn, dayOf(screened) ?? dossier.docket.closedOn),
+    ...start('screen', dossier.docket.receivedOn, dayOf(screened) ?? dossier.docket.closedOn),
     ...start('tellComplainant', reachable ? receivedOn : null, toldOn),
     ...start('findFacts', reachedCommanderOn, investigatedOn, {whose}),
   ]

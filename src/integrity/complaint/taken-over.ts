@@ -14,11 +14,14 @@ export const takenOver = stepKind({
   details: () => ({}),
 })
 
-type HandOver = {centreOn: Day; handedBy: string; takenBy: string}
+type HandOver = {centreOn: Day; handedBy: string; takenBy: string; toldOn?: Day | null}
 
-export const handOver = (docket: DocketTable, {centreOn, handedBy, takenBy}: HandOver): NewStep<'taken-over'> => ({
+export const handOver = (
+  docket: DocketTable,
+  {centreOn, handedBy, takenBy, toldOn = null}: HandOver,
+): NewStep<'taken-over'> => ({
   kind: 'taken-over',
-  details: {},
+  details: {centreOn, toldOn},
   onDay: docket.receivedOn,
   letter: docket.letter,
   said: [

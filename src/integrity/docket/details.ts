@@ -66,7 +66,8 @@ export type Details = {
   /** `sha256` is of a file's own content; the table of files has that of its sealed form. */
   evidence: {item?: string; from?: string; files?: {name: string; sha256: string}[]}
 
-  'taken-over': Nothing
+  /** When the centre received it, and when it first told the complainant. */
+  'taken-over': {centreOn?: Day; toldOn?: Day | null}
   added: Nothing
   told: {what: 'receipt' | 'progress' | 'result'}
 

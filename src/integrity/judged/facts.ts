@@ -40,12 +40,14 @@ export function complaintFacts(dossier: Dossier) {
   const reached = screened ?? within({steps: dossier.proposed}, 'screened').at(-1)
   const told = within(dossier, 'told')
   const end = screened?.details.end
+  // a hand-over from the centre does not start the time for an answer anew
+  const atCentre = within(dossier, 'taken-over')[0]?.details
   return {
-    receivedOn: docket.receivedOn,
+    receivedOn: atCentre?.centreOn ?? docket.receivedOn,
     anonymous: docket.anonymous === 1,
     reachable: docket.channel === 'web' || (docket.anonymous === 0 && !fromBodies.includes(docket.channel)),
     evidenceNamed: Boolean(docket.evidence ?? docket.witnesses) || within(dossier, 'evidence', 'added').length > 0,
-    acknowledgedOn: firstDay(told.filter(({details}) => details.what !== 'progress')),
+    acknowledgedOn: atCentre?.toldOn ?? firstDay(told.filter(({details}) => details.what !== 'progress')),
     progressToldOn: firstDay(told.filter(({details}) => details.what === 'progress')),
     screening: screened?.details.unsigned === 'suspicion' ? 'suspicion' : (end ?? 'pending'),
     againstOfficialUnderGovernor: end === 'ours',
