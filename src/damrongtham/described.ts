@@ -13,6 +13,7 @@ export const lists: Record<string, DescribedList> = {
       state: z.enum(['open', ...matterStates]),
       year: year.describe('A fiscal year of the Buddhist Era.'),
       ...{district: text, topic: text, channel: text, nature: z.enum(natures)},
+      concern: z.enum(['unasked']).describe('Those of which nobody has said whom they concern.'),
     },
     item: {
       ...{id, href, number: text, state: z.enum(matterStates), receivedOn: day, toldOn: day.nullable(), badge},

@@ -1,8 +1,10 @@
 // The Damrongtham centre: the public's matters, sent on and answered in time.
+
 import {canSome} from '../platform/access/ability.ts'
 import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
 import type {Slice} from '../platform/slice.ts'
+import {barAbilities, barTies} from './concern/abilities.ts'
 import {counter} from './counter/counter.ts'
 import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
 import {visitRecords} from './field/visit.store.ts'
@@ -22,7 +24,7 @@ export const damrongtham: Slice = {
   name: 'damrongtham',
   programs: {
     area: 'damrongtham',
-    closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|alike)\b/,
+    closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|concern|alike)\b/,
     lists: async () => (await import('./described.ts')).lists,
   },
   nav: [
@@ -49,6 +51,7 @@ export const damrongtham: Slice = {
     resultListener,
     takeBackHandedOver,
     ...link.linkListeners,
+    {hears: [matterSubject, 'AgendaItem'], listen: later(async () => (await import('./concern/follow.ts')).followBars)},
     {hears: [matterSubject], listen: later(async () => (await import('./report/standing.store.ts')).keepStandings)},
   ],
   tables: {outside: later(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
@@ -60,8 +63,11 @@ export const damrongtham: Slice = {
   search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
   offers: {[matterSubject]: offeredMatters, ...counter.offers},
   live: {'complaint-times': later(async () => (await import('./report/live.ts')).complaintTimes)},
-  ties: handedOverTies,
-  abilities: handedOverAbilities,
+  ties: async (...whose) => Object.assign({}, ...(await Promise.all([handedOverTies(...whose), barTies(...whose)]))),
+  abilities(define) {
+    handedOverAbilities(define)
+    barAbilities(define)
+  },
   calendar: {deadline: plainDeadline},
   discreet: true,
   tiles: link.linkTiles,
@@ -72,7 +78,10 @@ export const damrongtham: Slice = {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
     'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,
   },
-  jobs: link.linkJobs,
+  jobs: {
+    ...link.linkJobs,
+    'damrongtham.bar-stored': later(async () => (await import('./concern/follow.ts')).barStored),
+  },
   papers: link.linkPapers,
   dispatches: link.linkDispatches,
   sends: async () => [

@@ -1,4 +1,5 @@
 import type {DefinePages} from '../platform/slice.ts'
+import {concernRoutes} from './concern/concern.routes.ts'
 import {consumerRoutes} from './consumer/consumer.routes.ts'
 import {deskRoutes} from './desk/desk.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
@@ -33,6 +34,7 @@ export const routes: DefinePages = (router, parts) => {
   permissionRoutes(router, parts)
   linkRoutes(router, parts)
   sortingRoutes(router, parts)
+  concernRoutes(router, parts)
   handoverRoutes(router, parts)
   tellingRoutes(router, parts)
 }

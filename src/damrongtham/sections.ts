@@ -1,5 +1,6 @@
 // What stands on the page of a matter beside its text and notes, in this order.
 
+import {concernSection} from './concern/concern.page.ts'
 import {consumerSection} from './consumer/consumer.page.ts'
 import {petitionerSection, relatedSection} from './desk/desk.sections.ts'
 import {visitSection} from './field/visit.page.ts'
@@ -14,6 +15,7 @@ export const sections: Section[] = [
   // desk
   petitionerSection,
   relatedSection,
+  concernSection,
   // sorting and telling
   sortingSection,
   tellingSection,

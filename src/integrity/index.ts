@@ -25,10 +25,12 @@ import {mayCount, statisticsAddress} from './statistics/statistics.ts'
 import {integrityTies} from './ties.ts'
 
 export type {Handed} from './centre/centre.ts'
+export {namesPost, standsIn} from './docket/concern.ts'
 export {categories, desks, docketSubject} from './docket/docket.ts'
 export {giftPolicyDeclaredOn} from './gift/policy.store.ts'
 
 export const complaintSubject = subjects.complaint
+export const officialMeant = later(async () => (await import('./step/ask.ts')).officialMeant)
 export const takeFromCentre = later(async () => (await import('./centre/centre.ts')).takeFromCentre)
 export const newsForCentre = later(async () => (await import('./centre/centre.ts')).newsForCentre)
 export const partForCentre = later(async () => (await import('./centre/centre.ts')).partForCentre)

@@ -43,6 +43,7 @@ async function sentOn(t: ExecutionContext, what: string) {
   const address = new URL(centre.page.url()).pathname
   await centre.follow('คัดกรองเรื่อง')
   await centre.page.selectOption('[name=topic]', 'ที่ทำกิน', {force: true})
+  await centre.page.check('[name=named][value=nobody]')
   await centre.send()
   await centre.follow('ส่งต่อหน่วยงาน')
   await centre.page.selectOption('select[name=agencyId]', office.district, {force: true})

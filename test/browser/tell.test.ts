@@ -37,6 +37,7 @@ async function sent(title: string) {
 test.serial('a villager tells the centre, gets a letter, reads the result and says that it helped', async (t) => {
   const {villager, head} = await sent('ฝายแตก')
   await head.selectOption('[name=topic]', 'ที่ทำกิน', {force: true})
+  await head.check('[name=named][value=nobody]')
   t.deepEqual([...(await axe(head)), ...(await tooWide(head))], [])
   await press(head, 'บันทึกการคัดกรอง')
   await go(head, 'แจ้งผู้ร้อง')

@@ -8,6 +8,7 @@ import {committeeIn, memberOf} from '../support/committees.ts'
 import {samples} from '../support/files.ts'
 import {htmlProblems} from '../support/html.ts'
 import {send} from '../support/meetings.ts'
+import {officialIn} from '../support/officials.ts'
 import {documentOf} from '../support/word.ts'
 
 const visit = {visitedOn: '12/1/2570', place: 'สะพานห้วยบังอี่', visitors: 'นายก้อง\nนางแก้ว', found: 'คอสะพานทรุด <b>'}
@@ -117,6 +118,34 @@ test('a committee decides a hard matter without its petitioner, and keeps nothin
   t.true((await traces(secretary, pages)).length >= 4)
   await put({state: 'handed-over'})
   t.deepEqual(await traces(secretary, pages), [])
+})
+
+test('a secretary whom a matter concerns loses its offer, or its item', async (t) => {
+  const nameOf = async (who: Client) => /ผู้ทดสอบ \w{6}/.exec((await who.get('/')).text)?.[0] ?? ''
+  for (const isPlaced of [false, true]) {
+    const {parts, officer, secretary, meeting, place, address, province} = await offered(t)
+    const pages = ['/meetings/offers', meeting, `${meeting}/print`, ...(isPlaced ? [await place()] : [])]
+    const officialId = await officialIn(parts, province, {firstName: 'เลขา', surname: 'ถูกร้อง'})
+    await parts.db
+      .updateTable('account')
+      .set({officialId})
+      .where('name', '=', await nameOf(secretary))
+      .execute()
+    t.notDeepEqual(await traces(secretary, pages), [])
+    await send(t, officer, `${address}/concern`, {accused: 'เลขา ถูกร้อง', version: '1'})
+    t.deepEqual(await traces(secretary, pages), [])
+  }
+})
+
+test('a matter that concerns somebody is offered as a secret one, with his name', async (t) => {
+  const {parts, province, officer, matter} = await centreOffice(t)
+  const {id, address} = await matter()
+  await send(t, officer, `${address}/concern`, {named: 'governor', version: '1'})
+  const committeeId = await committeeIn(parts, province, {kind: 'fact-finding'})
+  await send(t, officer, '/meetings/offers', {subject: 'Matter', ids: id, committeeId, note: 'ตรวจสอบ'})
+  const {secrecy, concerned} = await parts.db.selectFrom('agendaOffer').selectAll().executeTakeFirstOrThrow()
+  t.is(secrecy, 'secret')
+  t.regex(concerned ?? '', /ผู้ทดสอบ/)
 })
 
 test('a matter that is handed over leaves the secretary, or the agenda', async (t) => {

@@ -4,6 +4,8 @@ import {identityOf} from '../../src/damrongtham/matter/petitioner.ts'
 import {identityOf as complainantOf} from '../../src/integrity/complainant/complainant.ts'
 import {lockDocket} from '../../src/integrity/docket/held.ts'
 import {atWork, type NewStep, writeStep} from '../../src/integrity/step/step-write.ts'
+import type {Parts} from '../../src/platform/slice.ts'
+import {addDays} from '../../src/platform/thai/day.ts'
 import type {Client} from '../support/app.ts'
 import {letter, writer} from '../support/complaints.ts'
 import {docketOffice} from '../support/dockets.ts'
@@ -138,4 +140,65 @@ test('no name crosses against his wish, and no text where a reader of matters is
   t.like(secret, {petitionerKind: 'unnamed', replyWay: 'page'})
   t.notRegex(JSON.stringify(withheld), /สาม|เรียกรับเงิน/)
   t.is((await follow(codes[1])).reference, '2/2570')
+})
+
+const answerBy = async (parts: Parts, subject: string) => {
+  await checkAll(parts, {full: true})
+  return parts.db
+    .selectFrom('ruleResult')
+    .select('dueOn')
+    .where('subject', '=', subject)
+    .where('ruleId', '=', 'prime-minister/complaint-answered-in-15-days')
+    .where('outcome', 'in', ['due', 'breached'])
+    .execute()
+}
+
+test('a hand-over does not start the 15 days anew, and what the centre told him counts', async (t) => {
+  const {parts, send, take, rowOf, head, lastDocket} = await bothGroups(t)
+  const silent = await send(accusation)
+  const informed = await send({...accusation, title: 'อีกเรื่อง'})
+  const {receivedOn} = await rowOf(silent.id)
+  parts.clock.today = () => addDays(receivedOn, 10)
+  await take(informed, 'telling', {what: 'progress', way: 'phone', words: 'รับเรื่องแล้ว'})
+  for (const one of [informed, silent]) await take(one, 'handover', handing)
+  const dueOn = addDays(receivedOn, 15)
+  t.deepEqual(await answerBy(parts, 'complaint'), [{dueOn}])
+  const {text} = await head.getJson(`/integrity/dockets/${(await lastDocket()).id}`)
+  t.false(text.includes(addDays(receivedOn, 25)))
+  t.true(text.includes(dueOn))
+})
+
+test('nor do they start anew when HR sends a complaint to the centre', async (t) => {
+  const {parts, nobody, write, matters, follow, clerk, lastDocket} = await bothGroups(t)
+  const {code} = (await nobody.postJson('/report', {...letter, ...writer})).json()
+  const {receivedOn} = await lastDocket()
+  parts.clock.today = () => addDays(receivedOn, 10)
+  await write(toCentre)
+  const dueOn = addDays(receivedOn, 15)
+  t.deepEqual(await answerBy(parts, 'centre-matter'), [{dueOn}])
+  t.is((await follow(code)).dueOn, dueOn)
+  for (const page of ['/', `/damrongtham/matters/${(await matters())[0]?.id}`])
+    t.true((await clerk.getJson(page)).text.includes(dueOn), page)
+
+  await nobody.postJson('/report', {...letter, ...writer, what: 'สอง'})
+  parts.clock.today = () => addDays(receivedOn, 12)
+  await write({kind: 'told', details: {what: 'progress'}})
+  await write(toCentre)
+  t.deepEqual(await answerBy(parts, 'centre-matter'), [{dueOn}])
+})
+
+test('whom a matter or a docket is closed to, it stays closed to when it crosses', async (t) => {
+  const {nobody, send, take, write, matters, colleague, chief, governor, lastDocket, parts} = await bothGroups(t)
+  await colleague('รอง รักงาน', ['deputy-governor'])
+  const one = await send(accusation)
+  await take(one, 'concern', {named: ['hr-head', 'head-of-office'], accused: 'รอง รักงาน'})
+  await take(one, 'handover', handing)
+  const docket = await lastDocket()
+  t.is(docket.desk, 'governor')
+  t.is((await parts.db.selectFrom('docketBar').select('id').where('docketId', '=', docket.id).execute()).length, 3)
+
+  await nobody.postJson('/report', {...letter, ...writer, named: ['governor']})
+  await write(toCentre)
+  const address = `/damrongtham/matters/${(await matters()).at(-1)?.id}`
+  t.deepEqual([(await governor.get(address)).status, (await chief.get(address)).status], [404, 200])
 })

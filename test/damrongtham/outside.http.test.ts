@@ -97,6 +97,7 @@ test('an imported row is never a second matter', async (t) => {
   }
   t.like(await parts.db.selectFrom('matter').selectAll().where('number', '=', 3).executeTakeFirst(), {
     channel: 'สายด่วน 1567',
+    centreOnly: 1,
     district: 'ดงหลวง',
     state: 'new',
   })

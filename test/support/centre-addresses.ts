@@ -49,6 +49,8 @@ export const centreAddresses: Record<string, May> = {
   'POST /tell/follow/end': 'public',
   'GET /damrongtham/matters/:id/sorting': keeps,
   'POST /damrongtham/matters/:id/sorting': keeps,
+  'GET /damrongtham/matters/:id/concern': keeps,
+  'POST /damrongtham/matters/:id/concern': keeps,
   'GET /damrongtham/matters/:id/handover': keeps,
   'POST /damrongtham/matters/:id/handover': keeps,
   'GET /damrongtham/matters/:id/telling': keeps,

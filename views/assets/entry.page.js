@@ -46,7 +46,7 @@ function showErrors(errors, title = form.dataset.wrong) {
   for (const input of form.querySelectorAll('[aria-invalid]')) input.removeAttribute('aria-invalid')
   if (!errors) return
   const items = Object.entries(errors).map(([name, text]) => {
-    const input = document.getElementById(`f-${name}`)
+    const input = document.getElementById(`f-${name}`) ?? document.getElementById(`f-${name}-0`)
     const field = input?.closest('.field')
     if (!field) return made('li', {}, text)
     field.classList.add('has-error')
@@ -76,6 +76,7 @@ function fill(fields) {
   for (const [name, value] of fields) {
     const input = form.elements[name]
     if (name === 'files') files.items.add(value)
+    else if (input[0]?.type === 'checkbox') for (const box of input) box.checked ||= box.value === value
     else if (input.type === 'checkbox') input.checked = true
     else input.value = value
   }

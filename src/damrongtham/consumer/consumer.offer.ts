@@ -1,6 +1,8 @@
 // A referred dispute before the sub-committee, where the office keeps that committee here.
+
 import {canSome} from '../../platform/access/ability.ts'
 import type {OfferKind} from '../../platform/slice.ts'
+import {concernedBy} from '../concern/concern.store.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {disputeOf, disputesReferred} from './consumer.store.ts'
 
@@ -19,6 +21,6 @@ export const offeredDisputes: OfferKind = {
     })),
   async concerned(db, id) {
     const dispute = await disputeOf(db, id)
-    return dispute ? [{officialId: null, name: dispute.firmName}] : []
+    return dispute ? [{officialId: null, name: dispute.firmName}, ...(await concernedBy(db, id))] : []
   },
 }

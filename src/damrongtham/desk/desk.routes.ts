@@ -22,7 +22,7 @@ async function showDesk(ctx: Ctx, parts: Parts): Promise<void> {
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
   const {counts, first} = await waiting(parts.db, ability)
   const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)
-  const sum = (name: 'count' | 'unplaced') => counts.reduce((all, each) => all + Number(each[name]), 0)
+  const sum = (name: 'count' | 'unplaced' | 'unasked') => counts.reduce((all, each) => all + Number(each[name]), 0)
   const keeps = canSome(ability, 'keep', matterSubject)
   show(ctx, parts, 'damrongtham/desk/index', {
     title: t('desk.title'),
@@ -41,6 +41,10 @@ async function showDesk(ctx: Ctx, parts: Parts): Promise<void> {
     })),
     unplaced:
       sum('unplaced') > 0 ? {count: sum('unplaced'), href: listAddress({state: 'open', district: nowhere})} : null,
+    unasked:
+      keeps && sum('unasked') > 0
+        ? {count: sum('unasked'), href: listAddress({state: 'open', concern: 'unasked'})}
+        : null,
     groups: first
       .filter(({rows}) => rows.length > 0)
       .map(({state, rows}) => ({

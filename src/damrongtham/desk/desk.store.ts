@@ -16,6 +16,7 @@ export const countsQuery = (db: Reader, ability: Ability) =>
   db
     .selectFrom('matter')
     .select(['state', sql<number>`count(*)`.as('count'), sql<number>`count(*) - count(district)`.as('unplaced')])
+    .select(sql<number>`count(*) - count(concern_asked_on)`.as('unasked'))
     .where('state', 'in', openStates)
     .where(amongFew(visible(ability, 'read', matterSubject, 'matter')))
     .groupBy('state')

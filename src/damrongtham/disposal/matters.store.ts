@@ -90,7 +90,7 @@ async function destroy(work: Work, id: string): Promise<void> {
   }
   await db.deleteFrom('mediation').where('disputeId', 'in', ids).execute()
   await db.deleteFrom('consumerDispute').where('id', 'in', ids).execute()
-  for (const table of ['telling', 'matterNote', 'siteVisit', 'outingMatter', 'matterEntry'] as const)
+  for (const table of ['telling', 'matterNote', 'siteVisit', 'outingMatter', 'matterEntry', 'matterBar'] as const)
     await db.deleteFrom(table).where('matterId', 'in', ids).execute()
   for (const petitioner of rows.petitioners)
     await db

@@ -15,6 +15,9 @@ import {addYears} from '../../platform/thai/day.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
+import {addBars, barMentioned} from '../concern/concern.actions.ts'
+import {readConcern} from '../concern/concern.form.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {numbered} from '../list/list.store.ts'
 import {readNumber} from '../list/list.ts'
 import {listsOn} from '../lists.ts'
@@ -77,17 +80,20 @@ export async function enterMatter(
   if (there) return {matter: there, code: opened === there.id ? code : null}
 
   const {aboutId, problems} = await aboutIn(db, work.ability, body)
+  const concern = await readConcern({db, provinceId: unitId, day: today}, body)
   const wrongCode = isReceiptCode(code) && !opened ? [] : [problemAt('', 'desk.problem.code')]
   const input = matterInput(choicesOf(await listsOn(db, today))).extend({...petitionerInput.shape, waited})
   const given = readForm(
     alsoBetween(input, (read) => [...petitionerProblems(read), ...dayProblems(read.receivedOn, today)]),
     body,
-    [...problems, ...wrongFiles, ...wrongCode],
+    [...problems, ...concern.problems, ...wrongFiles, ...wrongCode],
   )
   const {identity, columns} = petitionerFrom(given)
   const receivedOn = given.receivedOn ?? takenOn(work, given.waited ?? 0)
   const entry = {unitId, receivedOn, aboutId, ...columnsFrom(given), ...columns}
-  const {matter} = await beginMatter(work, {keys}, entry, {identity, uploads, code})
+  const {matter} = await beginMatter(work, {keys}, entry, {identity, uploads, code, concerns: concern.bars})
+  // a matter about another tells of that one
+  if (aboutId) await addBars(work, matter, await barsOf(db, aboutId))
   if (key) await entries.insert(work, {matterId: matter.id}, key)
   for (const entered of whenEntered) await entered(work, matter, body)
   return {matter, code}
@@ -117,6 +123,8 @@ export async function correctMatter(work: Work, keys: Keys, id: string, body: Bo
   const changes = {...columnsFrom(given), aboutId, receivedOn: given.receivedOn ?? matter.receivedOn}
   if (!differs(matter, changes)) return
   await matters.change(work, matter, {...changes, searchText: searchTextOf(changes)})
+  await barMentioned(work, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)
+  if (aboutId && aboutId !== matter.aboutId) await addBars(work, matter, await barsOf(work.db, aboutId))
   if (changes.what !== matter.what)
     await addNote(work, keys, matter, {kind: 'note', words: `รายละเอียดก่อนแก้ไข:\n${matter.what}`})
 }

@@ -13,6 +13,7 @@ import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {inWork} from '../../platform/work.ts'
+import {concernFields} from '../concern/concern.form.ts'
 import {below, showMatterForm} from '../desk/matter-form.ts'
 import {foundByPerson, similarTo} from '../list/alike.ts'
 import {briefly} from '../list/list.page.ts'
@@ -71,15 +72,16 @@ const files: FieldDefinition = {
 }
 
 async function showEntry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  await ownProvince(ctx, parts)
+  const provinceId = await ownProvince(ctx, parts)
   const [t, choices] = [wordsFor(ctx), choicesOf(await listsOn(parts.db, parts.clock.today()))]
   const asked = given.values ?? queryOf(ctx)
   const mobile = typeof asked.mobile === 'string' && idPattern.test(asked.mobile) ? asked.mobile : ''
   const mobileChannel = choices.channel.find((name) => name.includes('เคลื่อนที่')) ?? choices.channel[0]
   const {name, phone, petitionerKind, mayShare, ...contact} = petitionerFields(t)
   const {what, place, topic, channel, urgent, ...rest} = matterFields(choices, t)
-  const usual = [name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent]
-  const seldom = [...Object.values(contact), ...Object.values(rest), files]
+  const {named, ...concerned} = await concernFields({db: parts.db, provinceId, day: parts.clock.today()}, t)
+  const usual = [name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, {...named, optional: true}]
+  const seldom = [...Object.values(concerned), ...Object.values(contact), ...Object.values(rest), files]
   const at = {
     title: t('desk.entry.title'),
     above: [{label: t('desk.title'), href: deskAddress}],

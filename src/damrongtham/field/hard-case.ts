@@ -1,5 +1,6 @@
 // A hard matter before a committee. The petitioner's own words may tell who he is, so the committee is given the kind
 // of matter and its subdistrict, and the facts as an officer sums them up.
+
 import {canSome, type DefineAbilities} from '../../platform/access/ability.ts'
 import {hasRole} from '../../platform/access/actor.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
@@ -8,6 +9,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {bareName} from '../../platform/thai/same-name.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import type {Listener} from '../../platform/work.ts'
+import {barredAmong, concernedBy} from '../concern/concern.store.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
@@ -31,7 +33,13 @@ export const offeredMatters: OfferKind = {
   label: 'matter.many',
   may: (ability) => canSome(ability, 'keep', matterSubject),
   async offers({db}, ability, which) {
-    return (await mattersToOffer(db, ability, which)).map((matter) => ({
+    const rows = await mattersToOffer(db, ability, which)
+    const barred = await barredAmong(
+      db,
+      rows.map(({id}) => id),
+      [],
+    )
+    return rows.map((matter) => ({
       id: matter.id,
       unitId: matter.unitId,
       title: `เรื่องร้องทุกข์ของศูนย์ดำรงธรรม ที่ ${matterNumber(matter)}`,
@@ -43,10 +51,10 @@ export const offeredMatters: OfferKind = {
         .filter(Boolean)
         .join(' '),
       proposal: 'ตรวจสอบข้อเท็จจริงและกำหนดแนวทางแก้ไข',
-      secret: false,
+      secret: barred.some(({id}) => id === matter.id),
     }))
   },
-  concerned: async () => [],
+  concerned: concernedBy,
   note: {
     help: 'siteVisit.committee.help',
     async problem({db, keys}, id, note) {

@@ -1,4 +1,5 @@
 // What the centre hears from a docket: that the complainant was told, or that it is the centre's matter after all.
+
 import {newsForCentre, partForCentre} from '../../integrity/index.ts'
 import {canSome} from '../../platform/access/ability.ts'
 import {attachAll, uploadsFrom} from '../../platform/files/index.ts'
@@ -6,6 +7,8 @@ import {actorOfAccount} from '../../platform/identity/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
+import {addBars, barMentioned} from '../concern/concern.actions.ts'
+import {barOn} from '../concern/concern.ts'
 import {addNote, beginMatter, searchTextOf} from '../matter/matter.actions.ts'
 import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {matterSubject, type ReplyWay} from '../matter/matter.ts'
@@ -38,7 +41,12 @@ const nobody = {id: null, identity: null, wantsSecrecy: false, receiptHash: null
 /** One matter for each complainant, the further ones joined to the first. One that was handed over keeps its number. */
 async function takeFromDocket(work: Work, parts: Parts, docketId: string, ties: HandoverTable[]): Promise<void> {
   const part = await partForCentre(work, parts, docketId)
-  const isWithheld = await someReadMatters(work, parts, part.barred)
+  const readers = await readersAmong(work, parts, part.barred)
+  const isWithheld = readers.length > 0
+  // the centre does not learn from a docket whom it accuses
+  const bars = readers.map((accountId) =>
+    barOn({accountId, officialId: null, name: thai('concern.fromDocket')}, 'docket'),
+  )
   const {title, what} = isWithheld ? {title: thai('handover.came.title'), what: thai('handover.came.withheld')} : part
   let first: MatterTable | undefined
   for (const complainant of part.complainants.length > 0 ? part.complainants : [nobody]) {
@@ -50,6 +58,8 @@ async function takeFromDocket(work: Work, parts: Parts, docketId: string, ties: 
     const state = first ? ({state: 'joined', joinedToId: first.id} as const) : ({state: 'new'} as const)
     const changes = {title, what, searchText: searchTextOf({title, what}), ...sender, ...state}
     await matters.change(work, matter, changes, 'came-from-hr')
+    await addBars(work, matter, bars)
+    await barMentioned(work, matter, `${title}\n${what}`)
     if (tie) await handovers.update(work, tie, {cameOn: work.today})
     else await handovers.insert(work, {matterId: matter.id, docketId, cameOn: work.today})
     first ??= matter
@@ -89,11 +99,12 @@ async function seatPetitioner(
   return {petitionerKind: known ? ('secret' as const) : ('unnamed' as const), replyWay}
 }
 
-/** The governor, his deputies and the Chief read all matters, also where a docket is closed to them. */
-async function someReadMatters({db, today}: Work, parts: Parts, accountIds: string[]): Promise<boolean> {
+/** Those of these accounts that read matters. */
+async function readersAmong({db, today}: Work, parts: Parts, accountIds: string[]): Promise<string[]> {
+  const readers: string[] = []
   for (const accountId of accountIds) {
     const actor = await actorOfAccount(db, accountId, today)
-    if (actor && canSome(await parts.abilityOf(actor, db), 'read', matterSubject)) return true
+    if (actor && canSome(await parts.abilityOf(actor, db), 'read', matterSubject)) readers.push(accountId)
   }
-  return false
+  return readers
 }

@@ -1,10 +1,12 @@
-import {type Handed, takeFromCentre} from '../../integrity/index.ts'
+import {desks, type Handed, takeFromCentre} from '../../integrity/index.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {removeFile, uploadsFrom} from '../../platform/files/index.ts'
 import {conflict} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Work} from '../../platform/work.ts'
+import {isSettled} from '../concern/concern.actions.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {disputeOf} from '../consumer/consumer.store.ts'
 import {visits, visitsOf} from '../field/visit.store.ts'
 import {visitInWords} from '../field/visit.ts'
@@ -48,8 +50,12 @@ export async function handOver(work: Work, parts: Parts, id: string, {version, .
   const all = [await contentOf(work, parts, matter)]
   for (const joined of await joinedTo(work.db, id))
     all.push(await contentOf(work, parts, await matters.locked(work, joined.id, null)))
+  const bars = (await barsOf(work.db, id)).filter(isSettled)
+  const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
   const {docketId, complainantIds} = await takeFromCentre(work, parts, {
     ...given,
+    named: desks.filter((desk) => given.named.includes(desk) || bars.some(({post}) => post === desk)),
+    barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
     unitId: matter.unitId,
     number: matterNumber(matter),
     centreOn: answerClock(matter).from,

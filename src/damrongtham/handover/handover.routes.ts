@@ -10,6 +10,7 @@ import {readForm} from '../../platform/http/read-form.ts'
 import {notFound} from '../../platform/refusal.ts'
 import type {Parts, Routes} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {matterAddress, matterCrumbs, matterNumber, matterSubject, stateBadge} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {placeAt, worded} from '../telling/telling.form.ts'
@@ -50,7 +51,8 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     },
   ]
   const place = {...placeAt(matter, 'handover', handoverAddress(matter.id), t), grave: true} as const
-  show(ctx, parts, 'form', formPage(place, fields, given, t), given.status)
+  const named = (await barsOf(parts.db, matter.id)).flatMap(({post}) => post ?? [])
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {named}), given.status)
 }
 
 /** For the centre's own people: one who only reads matters may be the one it is against. */

@@ -25,6 +25,6 @@ export const handedOver = (db: Reader, ability: Ability, id: string) =>
     .select(['handover.handedOn', 'handover.recordedByName as handedBy'])
     .where('matter.id', '=', id)
     .where('matter.state', '=', 'handed-over')
-    .where(visible(ability, 'know', matterSubject, 'matter'))
+    .where(visible(ability, 'list', matterSubject, 'matter'))
     .orderBy('handover.id', 'desc')
     .executeTakeFirst()

@@ -1,5 +1,6 @@
 import {lockProvince} from '../../personnel/index.ts'
 import {type Ended, propose, withdrawPaper} from '../../platform/decision/index.ts'
+import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
 import {conflict, invalid, type Problem, Refusal} from '../../platform/refusal.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -15,6 +16,7 @@ import {enter, lockLink, restand} from './held.ts'
 import {agenciesOf, bodyOf, givesAway, headOf, isExempt, type Letter} from './letter.ts'
 import {links, linksOf, nextNumber, originOf} from './link.store.ts'
 import {isDraft, isLive, isSameBody, isSendable, linkPaper, linkSubject, mayBeNamed} from './link.ts'
+import {signingOf} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
 type Place = {origin: MatterTable; others: LinkTable[]}
@@ -34,6 +36,9 @@ export async function examine(
     (name) => identity && givesAway(given[name] ?? '', identity),
   )
   const isTwice = body !== null && others.some((other) => isLive(other) && isSameBody(other, body))
+  const {concernsHeadOf} = await signingOf(db, origin.id, today)
+  if (concernsHeadOf(body?.agencyId ?? null))
+    problems.push({field: 'agencyId', message: {key: 'concern.problem.toHim'}})
   problems.push(
     ...(body === null && given.agencyId === null ? wrong('agencyId', 'nobody') : []),
     ...(isTwice ? wrong(given.agencyId === null ? 'outside' : 'agencyId', 'twice') : []),
@@ -56,14 +61,20 @@ async function written(work: Work, parts: Parts, place: Place, given: Letter, wa
   const isNeeded = given.needed !== null || (isSame && was.informant === 'needed')
   const informant = !mayBeNamed(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'
   const {title, what, spot, soFar} = given
-  const wording = {exempt: Number(exempt), asked: Number(exempt || given.asked)}
+  // a matter that concerns somebody here goes outside to those above the province, who are not ordered
+  const goesUp = body.agencyId === null && (await signingOf(work.db, origin.id, work.today)).isSecret
+  const wording = {exempt: Number(exempt), asked: Number(exempt || goesUp || given.asked)}
   return {...body, addressee, ...wording, title, what, spot, soFar, informant, state: 'proposed'} as const
 }
 
 async function submit(work: Work, parts: Parts, id: string, needed: string | null): Promise<string> {
   const link = await links.locked(work, id, null)
   if (needed !== null && link.informant === 'needed') await enter(work, link, {kind: 'disclosed', words: needed})
-  await propose(work, parts, {matter: linkPaper, subjectId: id, route: null, note: null}).catch((error) => {
+  const {office, isSecret} = await signingOf(work.db, link.matterId, work.today)
+  if (office === null) throw conflict('concern.problem.noSigner')
+  // the new paper has to be among those that are closed to whom the matter concerns
+  if (isSecret) await renewAbilities(work)
+  await propose(work, parts, {matter: linkPaper, subjectId: id, route: office, note: null}).catch((error) => {
     // the form has no field for the route
     throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
   })
@@ -73,7 +84,7 @@ async function submit(work: Work, parts: Parts, id: string, needed: string | nul
 
 const fresh = {past: 0, hidden: 0, reminders: 0}
 
-/** Writes a letter and puts it before the Chief of the Provincial Office. @returns the id of the link */
+/** Writes a letter and submits it for signature. @returns the id of the link */
 export async function proposeLetter(work: Work, parts: Parts, matterId: string, given: Letter): Promise<string> {
   const origin = await matters.held(work, matterId, 'keep', null)
   if (!isSendable(origin)) throw conflict('link.problem.notSendable')

@@ -1,17 +1,21 @@
 // The Service Link letter, the memorandum under which it goes up for signature, and the letter of a reminder.
+
 import {hash} from 'node:crypto'
+import type {Office} from '../../platform/access/mandate.ts'
 import type {Reader} from '../../platform/db/database.ts'
-import {officeNames, type PaperKind, postOf} from '../../platform/decision/index.ts'
+import {officeNames, type PaperKind, postOf, type RouteTemplate} from '../../platform/decision/index.ts'
 import {type PaperForm, withheld} from '../../platform/documents/index.ts'
 import {translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {bangkokDay, bangkokMinute, type Day} from '../../platform/thai/day.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {linkClock} from './clock.ts'
 import {letterEnded} from './letter.actions.ts'
 import {linkById, originOf} from './link.store.ts'
 import {linkAddress, linkPaper, linkSubject, namesInformant} from './link.ts'
+import {signingOf} from './signer.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
 
 const thai = translator('th')
@@ -21,15 +25,21 @@ export const informantParts = ['name', 'address', 'phone', 'email'] as const
 
 async function frameOf(parts: Parts, db: Reader, link: LinkTable, signed: string | null) {
   const names = await officeNames(parts, db, link.unitId)
-  const lines: string[] = signed ? JSON.parse(signed) : [`(${' '.repeat(46)})`, postOf('head-of-office', names)]
+  const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, parts.clock.today())
+  const lines: string[] = signed
+    ? JSON.parse(signed)
+    : [`(${' '.repeat(46)})`, postOf(office ?? 'head-of-office', names)]
+  const governor = postOf('governor', names)
   return {
     crumbs: [],
     back: linkAddress(link.id),
     office: names.office,
     province: names.office.replace(/^สำนักงาน/, ''),
     to: link.addressee,
-    asked: link.asked === 1,
-    signature: [...lines, 'ปฏิบัติราชการแทน', postOf('governor', names)],
+    secrecy: isSecret ? 'ลับ' : null,
+    asked: link.asked === 1 || concernsGovernor,
+    answerTo: isSecret ? 'ศูนย์ดำรงธรรมจังหวัด' : 'จังหวัด',
+    signature: concernsGovernor || lines.at(-1) === governor ? lines : [...lines, 'ปฏิบัติราชการแทน', governor],
   }
 }
 
@@ -82,6 +92,12 @@ const markOf = ({addressee, asked, title, what, spot, soFar, informant}: LinkTab
     .slice(0, 12)
     .toUpperCase()
 
+const routeTo = (office: Office): RouteTemplate => ({
+  id: office,
+  label: `role.${office}`,
+  steps: [{office, kind: 'decision'}],
+})
+
 /**
  * A decision is kept for good and read by whoever took part, while a matter may be handed over. So the memorandum names
  * the letter by its mark alone, and the letter stands beside it.
@@ -89,16 +105,17 @@ const markOf = ({addressee, asked, title, what, spot, soFar, informant}: LinkTab
 export const proposedLetter: PaperKind = {
   label: 'link.one',
   subject: linkSubject,
-  routes: [{id: 'head-of-office', label: 'role.head-of-office', steps: [{office: 'head-of-office', kind: 'decision'}]}],
+  routes: [routeTo('head-of-office'), routeTo('deputy-governor'), routeTo('governor')],
   href: linkAddress,
   async draw(db, id) {
     const link = await linkById(db, id)
     if (!link) return null
     const title = `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${matterNumber(await originOf(db, link))}`
+    const isSecret = (await barsOf(db, link.matterId)).length > 0
     const document = {
       opening: `ศูนย์ดำรงธรรมจังหวัดได้จัดทำ${title} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง ${markOf(link)})`,
       blocks: [],
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในหนังสือแทนผู้ว่าราชการจังหวัด',
+      closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในหนังสือ${isSecret ? '' : 'แทนผู้ว่าราชการจังหวัด'}`,
     }
     return {unitId: link.unitId, unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด', title, amount: null, document}
   },

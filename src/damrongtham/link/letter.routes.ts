@@ -1,4 +1,5 @@
 // One form for a new letter, for its correction, and for sending on what came back.
+
 import {can} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
@@ -17,6 +18,7 @@ import {agenciesOf, bodyFields, type Letter, letterInput, mostWords, soFars} fro
 import {entriesOf, linksOf, originOf} from './link.store.ts'
 import {isDraft, isSendable, linkAddress, linkSubject, mayBeNamed, newLinkAddress} from './link.ts'
 import {linkCrumbs, openLink, versionOf} from './opened.ts'
+import {signingOf} from './signer.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
 
 type Occasion = {
@@ -123,10 +125,16 @@ async function showForm(ctx: Ctx, parts: Parts, occasion: Occasion, given: Given
       : []),
   ]
   const isDecided = name === 'correct' && informant === 'blank' && link?.informant === 'needed'
+  const {office, isSecret} = await signingOf(parts.db, origin.id, parts.clock.today())
+  const signer = !office
+    ? t('concern.problem.noSigner')
+    : isSecret
+      ? t('concern.letter.lead', {post: t(`role.${office}`)})
+      : t('link.form.lead')
   const place = {
     title: t(`link.way.${name}`),
     above,
-    lead: `${t('link.form.lead')} ${t(`link.form.informant.${isDecided ? 'needed' : informant}`)}`,
+    lead: `${signer} ${t(`link.form.informant.${isDecided ? 'needed' : informant}`)}`,
     verb: t('link.form.submit'),
     action: ctx.path,
     back,

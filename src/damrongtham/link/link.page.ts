@@ -1,5 +1,5 @@
 import {type Ability, can} from '../../platform/access/ability.ts'
-import {type DecisionTable, decisionAddress} from '../../platform/decision/index.ts'
+import {decisionAddress} from '../../platform/decision/index.ts'
 import type {ShownFile} from '../../platform/files/index.ts'
 import type {Lang, Translate} from '../../platform/messages/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
@@ -8,12 +8,13 @@ import type {Way} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {actNames, acts, isOnPaper, mayEnter} from './entry.ts'
 import {isDraft, linkAddress, linkSubject, namesInformant} from './link.ts'
+import type {AwaitedPaper} from './signer.ts'
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
 export type Reader = {ability: Ability; accountId: string | null; today: Day; lang: Lang; t: Translate}
 
 /** `paper`: the decision that waits for a signature. */
-export function waysOf(link: LinkTable, origin: MatterTable, paper: DecisionTable | undefined, reader: Reader): Way[] {
+export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper, reader: Reader): Way[] {
   const {ability, accountId, t} = reader
   const way = (name: string, next: boolean, href = `${linkAddress(link.id)}/${name}`) => ({
     name,
@@ -22,8 +23,7 @@ export function waysOf(link: LinkTable, origin: MatterTable, paper: DecisionTabl
     next,
   })
   const keeps = can(ability, 'keep', linkSubject, link)
-  const step = {office: 'head-of-office', ...paper}
-  const signs = paper && can(ability, 'decide', 'DecisionStep', step)
+  const signs = paper && can(ability, 'decide', 'DecisionStep', paper)
   const records = paper && keeps && paper.proposedBy !== accountId
   const awaited: ActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
   return [

@@ -24,6 +24,7 @@ import {entriesOf, links, originOf} from './link.store.ts'
 import {entrySubject, isWithAgency, linkAddress, linkBadge, linkSubject, linksAddress, namesInformant} from './link.ts'
 import {showList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
+import {awaitedPaper} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
 export function linkRoutes(router: Routes, parts: Parts): void {
@@ -64,7 +65,7 @@ async function showLink(ctx: Ctx, parts: Parts): Promise<void> {
   const files = await filesForMany(parts, entrySubject, entryIds, t)
   const isTold = await tellsAgency(ctx, parts, link, origin)
   const identity = isTold ? identityOf(parts.keys, await petitionerOf(db, origin.id)) : null
-  const ways = waysOf(link, origin, paper?.state === 'open' ? paper : undefined, reader)
+  const ways = waysOf(link, origin, paper?.state === 'open' ? await awaitedPaper(db, id) : undefined, reader)
   const returned = paper && link.state === 'returned' ? await lastWords(db, paper.id) : null
   const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
   const knowsPaper = paper && can(caller.ability, 'read', 'Decision', paper)

@@ -1,12 +1,13 @@
 // Links on the page of their matter, and a letter on the page where it is signed.
-import {openDecision} from '../../platform/decision/index.ts'
+
 import {filesForMany} from '../../platform/files/index.ts'
 import {translator} from '../../platform/messages/index.ts'
 import type {PanelsFor} from '../../platform/slice.ts'
 import type {Section} from '../matter/section.ts'
 import {entryLine, isInner, letterFacts, waysOf} from './link.page.ts'
 import {entriesOf, links, linksOf, originOf} from './link.store.ts'
-import {entrySubject, isLive, isSendable, linkAddress, linkBadge, linkSubject, newLinkAddress} from './link.ts'
+import {entrySubject, isLive, isSendable, linkAddress, linkBadge, newLinkAddress} from './link.ts'
+import {awaitedPaper} from './signer.ts'
 
 export const linkSection: Section = async ({parts, caller, matter, may, lang, t}) => {
   const {db} = parts
@@ -23,7 +24,7 @@ export const linkSection: Section = async ({parts, caller, matter, may, lang, t}
   const files = await filesForMany(parts, entrySubject, answerIds, t)
   const rows = await Promise.all(
     all.map(async (link) => {
-      const paper = link.state === 'proposed' ? await openDecision(db, linkSubject, link.id) : undefined
+      const paper = link.state === 'proposed' ? await awaitedPaper(db, link.id) : undefined
       const ways = waysOf(link, matter, paper, reader).filter(({name}) => name !== 'disclosed' && name !== 'revealed')
       const isAnswered = link.state === 'answered' || link.state === 'checked'
       const last = (isAnswered ? answers : entries).find(({linkId}) => linkId === link.id)

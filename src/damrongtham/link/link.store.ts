@@ -30,7 +30,7 @@ export const links = noun('link', {
     table: 'link',
     href: linkAddress,
     routine: [`${told.event}.viewed`],
-    abilities({allow, units, provinces, mandates}) {
+    abilities({allow, forbid, has, units, provinces, mandates}) {
       const centre = provinces('centre-head', 'centre-officer')
       const inPlace = mandates()
         .filter(({mandate}) => mandate.office === 'head-of-office' && (mandate.matters?.includes(linkPaper) ?? true))
@@ -45,6 +45,11 @@ export const links = noun('link', {
       const papers = {matter: linkPaper, unitId: {$in: centre}}
       allow('read', 'Decision', papers)
       allow(['follow', 'record'], 'DecisionStep', papers)
+      // only the letter of a matter that concerns the Chief goes higher, and it passes nobody who cannot read it
+      if (centre.length > 0) return
+      if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: linkPaper})
+      if (above.length === 0 && mandates().length > 0)
+        forbid(['read', 'decide'], 'DecisionStep', {matter: linkPaper, office: {$ne: 'head-of-office'}})
     },
   },
 })

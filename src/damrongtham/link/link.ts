@@ -9,6 +9,8 @@ export const linkSubject = 'Link'
 export const entrySubject = 'LinkEntry'
 /** Its kind among the papers for decision. */
 export const linkPaper = 'service-link'
+/** Who may sign it, in the order in which they are asked. */
+export const signingOffices = ['head-of-office', 'deputy-governor', 'governor'] as const
 
 export const linksAddress = `${deskAddress}/links`
 export const linkAddress = (id: string): string => `${linksAddress}/${id}`

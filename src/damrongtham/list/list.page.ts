@@ -40,6 +40,7 @@ function filterFields({places, topics, channels}: Lists, thisYear: number, t: Tr
     topic: plain(topics),
     channel: plain(channels),
     nature: worded('nature', natures),
+    concern: [{value: 'unasked', label: t('matter.unasked')}],
   }
   return filters.map((name) => ({
     name,

@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, canSome} from '../../platform/access/ability.ts'
+import type {Ability} from '../../platform/access/ability.ts'
 import {amongFew, visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {partOf} from '../../platform/db/dialect.ts'
@@ -28,16 +28,15 @@ const shown = [
 
 export type Listed = Pick<MatterTable, (typeof shown)[number]>
 
-/** A reader above the centre may be the one whom a matter that was handed over is against: he gets counts, never its row. */
-const forRows = (ability: Ability, action: string) =>
-  action === 'know' && !canSome(ability, 'keep', matterSubject) ? 'read' : action
+/** A matter that is closed to a reader is in his counts, never among his rows. */
+const forRows = (action: string) => (action === 'know' ? 'list' : action)
 
 /** Nearly all matters are the province's, so no index should look them up by it. */
 export const mattersFor = (db: Reader, ability: Ability, action = 'read') =>
   db
     .selectFrom('matter')
     .select(shown)
-    .where(amongFew(visible(ability, forRows(ability, action), matterSubject, 'matter')))
+    .where(amongFew(visible(ability, forRows(action), matterSubject, 'matter')))
 
 type Values = Record<string, string | number | undefined>
 
@@ -71,6 +70,7 @@ export function listQuery(db: Reader, ability: Ability, values: Values) {
   if (before) query = query.where('id', '<', String(before))
   for (const [name, value] of Object.entries(content))
     if (name === 'unplaced') query = query.where('district', 'is', null)
+    else if (name === 'concern') query = query.where('concernAskedOn', 'is', null)
     else if (name.startsWith('word')) query = query.where(sql<boolean>`search_text like ${value} escape '!'`)
     else query = query.where(is(name, value))
   // in the order of the ids, a number would be sought through its whole year

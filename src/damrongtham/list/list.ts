@@ -6,7 +6,7 @@ import {mattersAddress} from '../matter/matter.ts'
 
 export const atOnce = 50
 
-export const filters = ['state', 'year', 'district', 'topic', 'channel', 'nature'] as const
+export const filters = ['state', 'year', 'district', 'topic', 'channel', 'nature', 'concern'] as const
 export type Asked = Partial<Record<(typeof filters)[number] | 'q' | 'before', string>>
 
 /** The `district` of matters without a place. */
@@ -14,7 +14,7 @@ export const nowhere = '-'
 
 export function readAsked(query: Record<string, string>): Asked {
   const given = [...filters, 'q', 'before'].map((name) => [name, cleanText(query[name] ?? '').slice(0, 100)] as const)
-  const fits = {year: /^\d{4}$/, before: idPattern} as Record<string, RegExp>
+  const fits = {year: /^\d{4}$/, concern: /^unasked$/, before: idPattern} as Record<string, RegExp>
   return Object.fromEntries(given.filter(([name, value]) => (fits[name] ?? /./).test(value)))
 }
 

@@ -7,6 +7,8 @@ import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
 import {searchText} from '../../platform/thai/search-key.ts'
 import type {Given} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
+import {addBars, barMentioned} from '../concern/concern.actions.ts'
+import type {Bar} from '../concern/concern.ts'
 import {matters, nextNumber, notes, petitioners} from './matter.store.ts'
 import {matterSubject, noteSubject} from './matter.ts'
 import {type Identity, sealedIdentity} from './petitioner.ts'
@@ -20,6 +22,7 @@ export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' |
 
 /**
  * Registers a matter under the next number of its fiscal year. Whether the caller may is asked before.
+ * It is closed at once to those whom it `concerns` or, where nobody has said so, to those whom its text mentions.
  * @returns it, and the receipt code, which is not stored
  */
 export async function beginMatter(
@@ -30,7 +33,8 @@ export async function beginMatter(
     identity = null,
     uploads = [],
     code = newReceiptCode(),
-  }: {identity?: Identity | null; uploads?: readonly Upload[]; code?: string} = {},
+    concerns = null,
+  }: {identity?: Identity | null; uploads?: readonly Upload[]; code?: string; concerns?: Bar[] | null} = {},
 ): Promise<{matter: MatterTable; code: string}> {
   const {unitId} = entry
   await lockProvince(work.db, unitId)
@@ -39,9 +43,18 @@ export async function beginMatter(
   const id = await matters.add(
     work,
     null,
-    {...entry, fiscalYear, number, state: 'new', searchText: searchTextOf(entry)},
+    {
+      ...entry,
+      fiscalYear,
+      number,
+      state: 'new',
+      searchText: searchTextOf(entry),
+      concernAskedOn: concerns && work.today,
+    },
     'received',
   )
+  if (concerns) await addBars(work, {id, unitId}, concerns)
+  else await barMentioned(work, {id, unitId}, `${entry.title}\n${entry.what}`)
   await petitioners.insert(work, {
     matterId: id,
     receiptHash: receiptHash(keys, code),
@@ -62,6 +75,7 @@ export async function addNote(
 ): Promise<string> {
   const {kind, words, onDay = work.today, uploads = []} = note
   const subjectId = await notes.add(work, {matterId: id, kind, onDay, words}, 'noted', {unitId})
+  if (kind === 'added') await barMentioned(work, {id, unitId}, words)
   await attachAll(work, uploads, {subject: noteSubject, subjectId, unitId, sealWith: keys})
   return subjectId
 }

@@ -9,7 +9,8 @@ import {matterAddress, matterNumber, matterSubject, noteSubject} from './matter.
 const told = {subject: matterSubject, event: 'damrongtham.matter'} as const
 
 /**
- * `know`: that it exists, with its number and days. `read`: all of it, which nobody may once it was handed over to HR.
+ * `know`: it is counted for him, whomever it concerns. `list`: its number and days. `read`: all of it, which nobody may
+ * once it was handed over to HR. Bars take away all but the counts: see `concern/abilities.ts`.
  * `keep`: work on it. `settle`: what only the head of the centre does. An agency reads what it was sent, never the matter.
  * `count`: numbers by agency and topic.
  */
@@ -19,7 +20,7 @@ export const matters = noun('matter', {
   // what people wrote stands in the matter alone, where it can be hidden or handed over
   long: ['title', 'what', 'spot'],
   untold: ['searchText'],
-  say: {urgent: (is) => is === 1, mayShare: (is) => is === 1},
+  say: {urgent: (is) => is === 1, mayShare: (is) => is === 1, centreOnly: (is) => is === 1},
   page: {
     label: 'matter.one',
     words: 'matter',
@@ -32,8 +33,12 @@ export const matters = noun('matter', {
       const here = {state: {$ne: 'handed-over'}}
       allow(['know', 'count'], matterSubject, readers)
       allow('count', matterSubject, of('chief-auditor', 'auditor'))
-      allow('read', matterSubject, {...readers, ...here})
-      allow('keep', matterSubject, {...of('centre-head', 'centre-officer'), ...here, destroyedOn: null})
+      const centre = of('centre-head', 'centre-officer')
+      const above = of('governor', 'deputy-governor', 'head-of-office')
+      allow('list', matterSubject, centre)
+      allow('read', matterSubject, {...centre, ...here})
+      allow(['list', 'read'], matterSubject, {...above, ...here, centreOnly: null})
+      allow('keep', matterSubject, {...centre, ...here, destroyedOn: null})
       allow('settle', matterSubject, {...of('centre-head'), ...here, destroyedOn: null})
     },
   },

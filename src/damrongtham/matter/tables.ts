@@ -45,6 +45,10 @@ export type MatterTable = Recorded & {
   joinedToId: string | null
   /** The earlier matter that this one is about. */
   aboutId: string | null
+  /** When the centre last said whom it concerns; null while nobody has. */
+  concernAskedOn: Day | null
+  /** 1: nobody here has sorted it yet, and the centre alone reads it. */
+  centreOnly: number | null
   searchText: string
   /** Since then only what is counted is left of it. */
   destroyedOn: Day | null

@@ -167,6 +167,7 @@ async function takeRows(work: Work, parts: Parts, outside: Outside, rows: readon
       petitionerKind: name || phone ? 'person' : 'unnamed',
       replyWay: phone ? 'phone' : 'none',
       mayShare: 0,
+      centreOnly: 1,
     } as const
     const identity = name || phone ? {name, phone, address: null, email: null} : null
     const {matter} = await beginMatter(work, parts, entry, {identity})

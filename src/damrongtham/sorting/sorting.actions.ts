@@ -2,6 +2,8 @@ import {conflict, invalid} from '../../platform/refusal.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Work} from '../../platform/work.ts'
+import {answerConcern} from '../concern/concern.actions.ts'
+import type {Concern} from '../concern/concern.form.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {endingProblems, end as endMatter} from '../telling/closing.actions.ts'
@@ -9,8 +11,10 @@ import {problemIf, waysTo} from '../telling/telling.actions.ts'
 import {thai} from '../telling/telling.ts'
 import {maySort, type Sorting} from './sorting.ts'
 
+const unanswered: Concern = {bars: null, problems: []}
+
 /** One for the HR group stays as it is until it is handed over. @throws Refusal not-found; forbidden; conflict; invalid */
-export async function sortMatter(work: Work, parts: Parts, id: string, given: Sorting): Promise<void> {
+export async function sortMatter(work: Work, parts: Parts, id: string, given: Sorting, concern = unanswered) {
   const {end, nature, topic, importance, urgent, words, elsewhere, version} = given
   const matter = await matters.held(work, id, 'keep', version)
   const ending = end === 'advised' || end === 'referred' ? {outcome: end, words, elsewhere} : null
@@ -18,6 +22,7 @@ export async function sortMatter(work: Work, parts: Parts, id: string, given: So
   const way = given.way === 'later' ? null : given.way
   const isForHr = (await readSetting(work.db, 'centre.hrTopics', work.today)).includes(topic ?? '')
   const problems = [
+    ...concern.problems,
     ...problemIf('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
     ...problemIf('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && words === null),
     ...(ending ? endingProblems(ending, false) : []),
@@ -29,6 +34,9 @@ export async function sortMatter(work: Work, parts: Parts, id: string, given: So
   if (end === 'ours') await addNote(work, parts, matter, {kind: 'sorted', words: words ?? thai('sorting.end.ours')})
   if (end === 'hr' && words !== null) await addNote(work, parts, matter, {kind: 'note', words})
   const kind = {nature, topic, importance, urgent: Number(urgent)}
-  await matters.change(work, matter, {...kind, ...(end === 'ours' && {state: 'ours'})}, 'sorted')
+  if (concern.bars) await answerConcern(work, matter, concern.bars)
+  // one for the HR group waits for its hand-over out of sight
+  const readers = {centreOnly: end === 'hr' ? 1 : null, ...(concern.bars && {concernAskedOn: work.today})}
+  await matters.change(work, matter, {...kind, ...readers, ...(end === 'ours' && {state: 'ours'})}, 'sorted')
   if (ending) await endMatter(work, parts, await matters.locked(work, id, null), ending, way)
 }

@@ -30,7 +30,7 @@ export async function sendMatter(work: Work, parts: Parts, told: Told): Promise<
   const said = {what, ...where, petitionerKind, replyWay, mayShare: Number(told.mayShare)}
   const identity = petitionerKind === 'unnamed' ? null : {name, phone, address, email: null}
   const arrival = {unitId, receivedOn: await receivedNow(work.db, parts.clock), channel: thai('tell.channel')}
-  const entry = {...arrival, ...said, title, nature: 'complaint' as const, urgent: 0}
+  const entry = {...arrival, ...said, title, nature: 'complaint' as const, urgent: 0, centreOnly: 1}
   const {matter, code} = await beginMatter(work, parts, entry, {identity})
   const same = {...said, ...indexesOf(parts.keys, told)}
   const earlier = (await openUnder(work.db, title, addDays(work.today, -sameLetterDays))).find(

@@ -1,6 +1,6 @@
 // What waits for the centre itself: to sort, to tell, to close, to read.
 import {numbersInForce} from '../../compliance/index.ts'
-import {canSome} from '../../platform/access/ability.ts'
+import {can, canSome} from '../../platform/access/ability.ts'
 import type {Parts, Task} from '../../platform/slice.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import type {Caller} from '../../platform/work.ts'
@@ -41,7 +41,7 @@ export async function tellingTasks(parts: Parts, {ability}: Caller): Promise<Tas
     if (state === 'new') return [taskOf(matter, 'sort', daysOf(matter, receivedOn))]
     if (replyWay !== 'none' && (state === 'checked' ? !matter.hasResult : toldOn === null))
       return [taskOf(matter, state === 'checked' ? 'result' : 'tell', daysOf(matter, receivedOn))]
-    return canSome(ability, closedBy(matter), matterSubject) ? [taskOf(matter, 'close', {cameOn: receivedOn})] : []
+    return can(ability, closedBy(matter), matterSubject, matter) ? [taskOf(matter, 'close', {cameOn: receivedOn})] : []
   })
   const more = recent.map((matter) =>
     matter.kind === 'added'

@@ -79,7 +79,7 @@ const kept = (db: Reader, ability: Ability) =>
   db
     .selectFrom('matter')
     .select(['matter.id', 'number', 'fiscalYear', 'receivedOn', 'title', 'state', 'nature', 'replyWay', 'toldOn'])
-    .select(['firstReceivedOn', 'firstToldOn'])
+    .select(['unitId', 'firstReceivedOn', 'firstToldOn'])
     .select((select) => hasResult(select).as('hasResult'))
     .where(visible(ability, 'keep', matterSubject, 'matter'))
 

@@ -15,7 +15,9 @@ import {handOver} from '../complaint/taken-over.ts'
 import type {Details} from '../docket/details.ts'
 import {beginDocket} from '../docket/docket.actions.ts'
 import {type Category, type Desk, docketSubject, stepSubject} from '../docket/docket.ts'
+import {addBar, guard, stops} from '../docket/guard.ts'
 import {lockDocket} from '../docket/held.ts'
+import type {Somebody} from '../docket/tables.ts'
 import {complaintFacts} from '../judged/facts.ts'
 import {thai} from '../step/paper.ts'
 import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
@@ -45,6 +47,8 @@ export type Handing = {
   category: Category
   against: string
   named: readonly Desk[]
+  /** Those to whom the centre had closed it. */
+  barred: readonly Somebody[]
   /** The matter, and those that were joined to it. */
   matters: [Handed, ...Handed[]]
 }
@@ -69,7 +73,10 @@ export async function takeFromCentre(work: Work, parts: Parts, handing: Handing)
   const receivedOn = centreOn > work.today ? centreOn : work.today
   const anonymous = Number(matters.every(({identity}) => identity === null))
   const entry = {kind: 'complaint' as const, unitId, category, receivedOn, anonymous, ...arrival, ...texts}
-  const {docket} = await beginDocket(work, entry, {named})
+  const {docket, bars} = await beginDocket(work, entry, {named})
+  const others = handing.barred.filter((person) => !bars.some((bar) => stops(bar, person)))
+  for (const person of others) await addBar(work, docket, person, 'named')
+  if (others.length > 0) await guard(work, docket.id)
   const write = async (step: NewStep) => writeStep(work, atWork(work, parts, await lockDocket(work, docket.id)), step)
   await write(handOver(docket, {centreOn, toldOn, handedBy: work.actor.name, takenBy: pen}))
   const letterHash = letterHashOf(parts.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)

@@ -1,0 +1,33 @@
+// Bars become prohibitions, so that each `can` and each `visible` heeds them.
+import type {DefineAbilities} from '../../platform/access/ability.ts'
+import {hasRole} from '../../platform/access/actor.ts'
+import type {TiesOf} from '../../platform/slice.ts'
+import {linkSubject} from '../link/link.ts'
+import {matterSubject} from '../matter/matter.ts'
+import {tiesOf} from './concern.store.ts'
+import {readerRoles} from './concern.ts'
+
+const prefix = 'damrongtham.barred-'
+
+export const barTies: TiesOf = async (db, actor, day) => {
+  if (actor.kind !== 'account') return {}
+  // a deputy who acts for the governor still reads as the deputy
+  const standsInFor = hasRole(actor, ...readerRoles) ? [] : actor.mandates.filter(({office}) => office !== 'unit-head')
+  const byTie = Map.groupBy(await tiesOf(db, actor, standsInFor, day), ({tie}) => tie)
+  return Object.fromEntries([...byTie].map(([tie, rows]) => [prefix + tie, rows.map(({id}) => id)]))
+}
+
+export const barAbilities: DefineAbilities = ({allow, forbid, tied}) => {
+  const among = (tie: string) => ({$in: tied(prefix + tie)})
+  // where the head of the centre is shut out, its officers end the matter
+  allow('settle', matterSubject, {id: among('headless'), state: {$ne: 'handed-over'}, destroyedOn: null})
+  if (among('matters').$in.length === 0) return
+  forbid(['list', 'read', 'keep', 'settle'], matterSubject, {id: among('matters')})
+  forbid('manage', linkSubject, {matterId: among('matters')})
+  forbid('manage', 'Decision', {id: among('papers')})
+  forbid('manage', 'DecisionStep', {decisionId: among('papers')})
+  if (among('offers').$in.length > 0) forbid('place', 'AgendaOffer', {id: among('offers')})
+  if (among('items').$in.length === 0) return
+  forbid(['read', 'keep', 'hear'], 'AgendaItem', {id: among('items')})
+  forbid(['read', 'keep'], 'Resolution', {itemId: among('items')})
+}
