@@ -93,6 +93,7 @@ test.serial('matters typed without a line arrive days later, each once, with the
   const code = await lines(page, 'waiting').locator('[data-code]').innerText()
   await page.getByLabel('รายละเอียด').fill('ไฟฟ้าตกทุกเย็น')
   await page.getByLabel('โทรศัพท์').fill('ไม่มี')
+  for (const post of ['governor', 'head-of-office']) await page.check(`[name=named][value=${post}]`)
   await register(page)
   await lines(page, 'waiting').nth(1).waitFor()
   await page.reload()
@@ -128,6 +129,8 @@ test.serial('matters typed without a line arrive days later, each once, with the
     all.map(({title, receivedOn}) => `${receivedOn} ${title}`),
     ['2027-01-12 ฝายแตก น้ำไม่เข้านา', '2027-01-12 ไฟฟ้าตกทุกเย็น'],
   )
+  const bars = await parts.db.selectFrom('matterBar').select('post').orderBy('post').execute()
+  t.deepEqual(bars, [{post: 'governor'}, {post: 'head-of-office'}])
   const id = all[0]?.id ?? ''
   t.is((await petitionerOf(parts.db, id)).receiptHash, receiptHash(parts.keys, code))
   t.like((await head.getJson(`/damrongtham/matters/${id}`)).json().files, [{name: 'ฝาย.pdf'}])
