@@ -183,6 +183,7 @@ test('a matter about the governor goes to ป.ป.ช. under a number, and nobod
   t.regex(number ?? '', /\(ศดธ\.\)\/1$/)
   const paper = /<main[\s\S]*<\/main>/.exec((await officer.get(`${link.address}/print`)).text)?.[0] ?? ''
   t.regex(paper, /ลับ[\s\S]*เพื่อโปรดพิจารณา[\s\S]*หัวหน้าสำนักงานจังหวัด/)
+  t.is((await officer.get(`/dispatch/Link/${link.id}/letter`)).status, 409)
   t.notRegex(paper, /ปฏิบัติราชการแทน|ผู้ว่าราชการ/)
   for (const page of [link.address, `${link.address}/print`, `/decisions/${(await link.paper()).id}`])
     t.deepEqual(await statuses(page, governor), [404], page)
@@ -205,7 +206,7 @@ test('the letter of a matter about the Chief passes him, his stand-in and the fr
   const second = `/decisions/${(await link.paper()).id}`
   for (const page of [link.address, first, second])
     t.deepEqual(await statuses(page, chief, acting, front), [404, 404, 404], page)
-  t.is(await sign(chief, link), 404)
+  t.deepEqual([await sign(chief, link), await sign(await standIn('governor'), link)], [404, 404])
   t.like((await link.page(governor)).next, [{name: 'sign'}])
   t.is(await sign(governor, link), 303)
   const {text} = await officer.get(`${link.address}/print`)

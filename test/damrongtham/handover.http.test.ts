@@ -202,3 +202,12 @@ test('whom a matter or a docket is closed to, it stays closed to when it crosses
   const address = `/damrongtham/matters/${(await matters()).at(-1)?.id}`
   t.deepEqual([(await governor.get(address)).status, (await chief.get(address)).status], [404, 200])
 })
+
+test('a matter is closed to a relative of whom it accuses, as a docket is', async (t) => {
+  const {send, take, head, chief, governor, accused} = await bothGroups(t)
+  const entry = {kinship: 'spouse', relative: accused.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
+  await head.post(`/personnel/officials/${chief.officialId}/entries/family`, entry)
+  const one = await send()
+  await take(one, 'sorting', {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน', accused: accused.name})
+  t.deepEqual([(await chief.get(one.address)).status, (await governor.get(one.address)).status], [404, 200])
+})

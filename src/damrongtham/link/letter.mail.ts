@@ -4,6 +4,7 @@ import {holdersOver} from '../../platform/dispatch/dispatch.store.ts'
 import type {Dispatching, Outgoing} from '../../platform/dispatch/dispatch.ts'
 import {issuedEnclosure, lastEdition} from '../../platform/documents/enclosure.ts'
 import {translator} from '../../platform/messages/index.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import {givesAway} from './letter.ts'
@@ -24,6 +25,7 @@ export const linkMail: Dispatching = {
       edition: await lastEdition(db, linkPaper, id),
       unitId: link.unitId,
       back: linkAddress(id),
+      secret: (await barsOf(db, link.matterId)).length > 0,
       over: !isWithAgency(link),
       help: 'dispatch.help.link',
       recipients: async () =>
