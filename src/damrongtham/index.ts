@@ -5,6 +5,7 @@ import {plainDeadline} from '../platform/calendar/index.ts'
 import {later} from '../platform/later.ts'
 import {counting} from '../platform/live-page.ts'
 import type {Slice} from '../platform/slice.ts'
+import {barAbilities, barTies} from './concern/abilities.ts'
 import {counter} from './counter/counter.ts'
 import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
 import {visitRecords} from './field/visit.store.ts'
@@ -26,7 +27,7 @@ export const damrongtham: Slice = {
   name: 'damrongtham',
   programs: {
     area: 'damrongtham',
-    closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|alike)\b/,
+    closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|concern|alike)\b/,
     lists: async () => (await import('./described.ts')).lists,
   },
   nav: [
@@ -54,6 +55,7 @@ export const damrongtham: Slice = {
     resultListener,
     takeBackHandedOver,
     ...link.linkListeners,
+    {hears: [matterSubject, 'AgendaItem'], listen: later(async () => (await import('./concern/follow.ts')).followBars)},
     {hears: [matterSubject], listen: later(async () => (await import('./report/standing.store.ts')).keepStandings)},
   ],
   tables: {outside: later(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
@@ -70,9 +72,10 @@ export const damrongtham: Slice = {
       later(async () => (await import('./report/live.ts')).complaintTimes),
     ),
   },
-  ties: handedOverTies,
+  ties: async (...whose) => Object.assign({}, ...(await Promise.all([handedOverTies(...whose), barTies(...whose)]))),
   abilities(define) {
     handedOverAbilities(define)
+    barAbilities(define)
     if (!define.has('centre-head', 'centre-officer')) return
     const subjects = [
       matterSubject,
@@ -101,6 +104,7 @@ export const damrongtham: Slice = {
     'damrongtham.protect-petitioners': later(
       async () => (await import('./petitioner/protect.job.ts')).protectPetitioners,
     ),
+    'damrongtham.bar-stored': later(async () => (await import('./concern/follow.ts')).barStored),
   },
   papers: link.linkPapers,
   dispatches: link.linkDispatches,

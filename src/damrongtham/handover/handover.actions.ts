@@ -1,10 +1,12 @@
-import {type Handed, takeFromCentre} from '../../integrity/index.ts'
+import {desks, type Handed, takeFromCentre} from '../../integrity/index.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {filesOfRecord, removeFile, uploadsFrom} from '../../platform/files/index.ts'
 import {conflict} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Work} from '../../platform/work.ts'
+import {isSettled} from '../concern/concern.actions.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {disputeOf} from '../consumer/consumer.store.ts'
 import {visits, visitsOf} from '../field/visit.store.ts'
 import {visitInWords} from '../field/visit.ts'
@@ -12,7 +14,7 @@ import {filesIn} from '../hiding/hiding.actions.ts'
 import {entriesOf, linksOf} from '../link/link.store.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
-import {matterNumber} from '../matter/matter.ts'
+import {answerClock, matterNumber} from '../matter/matter.ts'
 import {identityOf, petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {taken, takenAt} from '../mobile/outing.store.ts'
@@ -48,11 +50,16 @@ export async function handOver(work: Work, parts: Parts, id: string, {version, .
   const all = [await contentOf(work, parts, matter)]
   for (const joined of await joinedTo(work.db, id))
     all.push(await contentOf(work, parts, await matters.locked(work, joined.id, null)))
+  const bars = (await barsOf(work.db, id)).filter(isSettled)
+  const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
   const {docketId, complainantIds} = await takeFromCentre(work, parts, {
     ...given,
+    named: desks.filter((desk) => given.named.includes(desk) || bars.some(({post}) => post === desk)),
+    barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
     unitId: matter.unitId,
     number: matterNumber(matter),
-    centreOn: matter.receivedOn,
+    centreOn: answerClock(matter).from,
+    toldOn: answerClock(matter).toldOn,
     matters: all.map(({handed}) => handed) as [Handed],
   })
   for (const [at, {row, petitioner, written, files}] of all.entries()) {

@@ -37,11 +37,18 @@ export type MatterTable = Recorded & {
   agencyId: string | null
   /** When the petitioner first heard of its progress or its end. */
   toldOn: Day | null
+  /** For one that the HR group had first: when it came there, and when he first heard from there. */
+  firstReceivedOn: Day | null
+  firstToldOn: Day | null
   outcome: Outcome | null
   closedOn: Day | null
   joinedToId: string | null
   /** The earlier matter that this one is about. */
   aboutId: string | null
+  /** When the centre last said whom it concerns; null while nobody has. */
+  concernAskedOn: Day | null
+  /** 1: nobody here has sorted it yet, and the centre alone reads it. */
+  centreOnly: number | null
   searchText: string
   /** Since then only what is counted is left of it. */
   destroyedOn: Day | null

@@ -18,7 +18,7 @@ import {readSettings} from '../../platform/settings/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays} from '../../platform/thai/day.ts'
 import {listsOn} from '../lists.ts'
-import {isOpen} from '../matter/matter.ts'
+import {answerClock, isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {wordsForEach} from '../petitioner/naming.ts'
@@ -48,18 +48,18 @@ export async function tellPage(parts: Parts, ticket: string, given: Given, t: Tr
 /** State and agency are those of the matter that leads; what he was told and asked stands in his own. */
 async function standing(parts: Parts, own: MatterTable, now: MatterTable) {
   const {db} = parts
-  const isUntold = isOpen(now) && own.toldOn === null && own.replyWay !== 'none'
+  const isUntold = isOpen(now) && answerClock(own).toldOn === null && own.replyWay !== 'none'
   const [told, closedWith, result, days, names] = await Promise.all([
     notesOfKind(db, [own.id], ['told']),
     closingWords(parts, now),
     resultOf(db, own.id),
-    isUntold ? numberInForce(parts, db, tellingRule, own.receivedOn) : null,
+    isUntold ? numberInForce(parts, db, tellingRule, answerClock(own).from) : null,
     now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(parts, db, now.agencyId) : null,
   ])
   const closing = closedWith && wordsForEach(closedWith, await petitionersWith(db, parts.keys, now))(own.id)
   return {
     agency: names?.unit ?? null,
-    dueOn: days === null ? null : addDays(own.receivedOn, days),
+    dueOn: days === null ? null : addDays(answerClock(own).from, days),
     closedOn: now.closedOn,
     told: told.map(({onDay, words}) => ({onDay, words})),
     closing: told.some(({words}) => words === closing) ? null : closing,

@@ -1,10 +1,10 @@
 // What waits for the centre itself: to sort, to tell, to close, to read.
 import {numbersInForce} from '../../compliance/index.ts'
-import {canSome} from '../../platform/access/ability.ts'
+import {can, canSome} from '../../platform/access/ability.ts'
 import type {Parts, Task} from '../../platform/slice.ts'
 import {addDays, type Day} from '../../platform/thai/day.ts'
 import type {Caller} from '../../platform/work.ts'
-import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {answerClock, matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
 import {unanswered, untoldJoined, waitingMatters} from './telling.store.ts'
 import {closedBy, tellingRule} from './telling.ts'
 
@@ -31,16 +31,18 @@ export async function tellingTasks(parts: Parts, {ability}: Caller): Promise<Tas
     untoldJoined(db, ability, most),
     unanswered(db, ability, addDays(clock.today(), -recentDays), most),
   ])
-  const daysOf = ({toldOn, replyWay, receivedOn}: Waiting, cameOn: Day) =>
-    toldOn === null && replyWay !== 'none'
-      ? {dueOn: addDays(receivedOn, inForce(tellingRule, receivedOn) ?? 0)}
+  const daysOf = (matter: Waiting, cameOn: Day) => {
+    const {from, toldOn} = answerClock(matter)
+    return toldOn === null && matter.replyWay !== 'none'
+      ? {dueOn: addDays(from, inForce(tellingRule, from) ?? 0)}
       : {cameOn}
+  }
   const tasks = [...waiting, ...joined].flatMap((matter): Task[] => {
     const {state, receivedOn, replyWay, toldOn} = matter
     if (state === 'new') return [taskOf(matter, 'sort', daysOf(matter, receivedOn))]
     if (replyWay !== 'none' && (state === 'checked' ? !matter.hasResult : toldOn === null))
       return [taskOf(matter, state === 'checked' ? 'result' : 'tell', daysOf(matter, receivedOn))]
-    return canSome(ability, closedBy(matter), matterSubject) ? [taskOf(matter, 'close', {cameOn: receivedOn})] : []
+    return can(ability, closedBy(matter), matterSubject, matter) ? [taskOf(matter, 'close', {cameOn: receivedOn})] : []
   })
   const more = recent.map((matter) =>
     matter.kind === 'added'

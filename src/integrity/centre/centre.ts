@@ -1,4 +1,5 @@
 // All that passes between a docket and the Damrongtham centre.
+
 import type {Reader} from '../../platform/db/database.ts'
 import {type CleanedUpload, cleanUploads} from '../../platform/files/clean/index.ts'
 import {attachAll, filesOfRecords} from '../../platform/files/index.ts'
@@ -14,7 +15,10 @@ import {handOver} from '../complaint/taken-over.ts'
 import type {Details} from '../docket/details.ts'
 import {beginDocket} from '../docket/docket.actions.ts'
 import {type Category, type Desk, docketSubject, stepSubject} from '../docket/docket.ts'
+import {addBar, guard, stops} from '../docket/guard.ts'
 import {lockDocket} from '../docket/held.ts'
+import type {Somebody} from '../docket/tables.ts'
+import {complaintFacts} from '../judged/facts.ts'
 import {thai} from '../step/paper.ts'
 import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
 import {stepsForCentre} from './centre.store.ts'
@@ -39,9 +43,13 @@ export type Handing = {
   /** The centre's number, and the day on which it received the matter. */
   number: string
   centreOn: Day
+  /** When the petitioner was first told. */
+  toldOn: Day | null
   category: Category
   against: string
   named: readonly Desk[]
+  /** Those to whom the centre had closed it. */
+  barred: readonly Somebody[]
   /** The matter, and those that were joined to it. */
   matters: [Handed, ...Handed[]]
 }
@@ -53,7 +61,7 @@ const pen = ' '.repeat(46)
  * @returns its id, and for each matter that of its complainant
  */
 export async function takeFromCentre(work: Work, parts: Parts, handing: Handing) {
-  const {unitId, number, centreOn, category, named, matters} = handing
+  const {unitId, number, centreOn, toldOn, category, named, matters} = handing
   const [first] = matters
   const without = (text: string) => matters.reduce((left, {identity}) => withoutWriter(left, identity), text)
   const texts = {
@@ -66,9 +74,12 @@ export async function takeFromCentre(work: Work, parts: Parts, handing: Handing)
   const receivedOn = centreOn > work.today ? centreOn : work.today
   const anonymous = Number(matters.every(({identity}) => identity === null))
   const entry = {kind: 'complaint' as const, unitId, category, receivedOn, anonymous, ...arrival, ...texts}
-  const {docket} = await beginDocket(work, entry, {named})
+  const {docket, bars} = await beginDocket(work, entry, {named})
+  const others = handing.barred.filter((person) => !bars.some((bar) => stops(bar, person)))
+  for (const person of others) await addBar(work, docket, person, 'named')
+  if (others.length > 0) await guard(work, docket.id)
   const write = async (step: NewStep) => writeStep(work, atWork(work, parts, await lockDocket(work, docket.id)), step)
-  await write(handOver(docket, {centreOn, handedBy: work.actor.name, takenBy: pen}))
+  await write(handOver(docket, {centreOn, toldOn, handedBy: work.actor.name, takenBy: pen}))
   const letterHash = letterHashOf(parts.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)
   const complainantIds: string[] = []
   for (const matter of matters) {
@@ -125,7 +136,9 @@ export async function newsForCentre({db}: {db: Reader}, docketIds: string[]) {
  * `barred`: the accounts that may not learn of it.
  */
 export async function partForCentre(work: Work, {keys}: Parts, docketId: string) {
-  const {docket, steps, bars} = await lockDocket(work, docketId)
+  const dossier = await lockDocket(work, docketId)
+  const {docket, steps, bars} = dossier
+  const {receivedOn, acknowledgedOn, progressToldOn} = complaintFacts(dossier)
   const added = steps.filter(({kind}) => kind === 'added')
   const ofAdded = added.map(({id}) => id)
   const files = [
@@ -134,6 +147,8 @@ export async function partForCentre(work: Work, {keys}: Parts, docketId: string)
   ]
   return {
     unitId: docket.unitId,
+    receivedOn,
+    toldOn: [acknowledgedOn, progressToldOn].filter((day) => day !== null).sort()[0] ?? null,
     title: docket.title,
     what: [docket.what, docket.whenWhere, ...added.map(({words}) => words)].filter(Boolean).join('\n\n'),
     memorandum: steps.findLast(({kind}) => kind === 'sent-on')?.words ?? null,
