@@ -26,7 +26,11 @@ const day = (...names: Names) =>
 const party = (...names: Names) => column('party', 'text', names, {key: true})
 
 const sums = ['จำนวนเงินรวม', 'รวมเป็นเงิน', 'เป็นเงิน', 'ยอดเงิน', 'ยอดรวม', 'Amount']
-const amount = (...names: Names) => column('amount', 'money', [...names, 'จำนวนเงิน', ...sums], {needed: true})
+/** Any heading of money, unless it names a tax, a rate, a balance, a budget or a whole project. */
+const otherSums =
+  /^(?!.*(?:^(?:จำนวนเงิน|ยอด|มูลค่า)(?:ภาษี|หัก)|^(?:vat|tax)|ต่อหน่วย|ลิตร|คงเหลือ|ยกมา|ยกไป|สะสม|ราคากลาง|ที่เสนอ|ที่จะ|โครงการ|งบประมาณ(?!.*สัญญา)))(?:จำนวนเงิน|ยอด|มูลค่า|วงเงิน|ราคา|รวม|.*(?:สุทธิ|amount|total))/
+const amount = (...names: Names) =>
+  column('amount', 'money', [...names, 'จำนวนเงิน', ...sums], {needed: true, rivals: otherSums})
 
 const payee = party(
   'ผู้รับเงิน',
@@ -43,7 +47,7 @@ const reference = column('reference', 'code', [
 ])
 const accountNames: Names = ['รหัสบัญชี', /^(?:รหัส|เลขที่)?บัญชีแยกประเภท$/, /^(?:gl)?account(?:code|no)?$/, 'G/L']
 const account = column('account', 'code', accountNames)
-const description = (...more: string[]) =>
+const description = (...more: (string | RegExp)[]) =>
   column('description', 'text', ['รายการ', ...more, 'รายละเอียด', 'คำอธิบาย', 'คำอธิบายรายการ', 'Description'])
 const office = column('office', 'text', [
   'หน่วยงาน',
@@ -77,9 +81,10 @@ const columns: Record<LedgerKind, readonly Column<FormField>[]> = {
     column('dueOn', 'day', ['วันสิ้นสุดสัญญา', /^วัน(?:ที่)?(?:สิ้นสุด|ครบกำหนด)/]),
     party('คู่สัญญา', /^(?:ราย)?(?:ชื่อ)?ผู้(?:ชนะ|ได้รับการคัดเลือก|ประกอบการ)/, ...(payee.also ?? []), 'Contractor'),
     column('reference', 'code', ['เลขที่อ้างอิง', /^(?:เลขที่|รหัส)โครงการ/]),
-    description('ชื่อโครงการ', 'งานที่จัดซื้อหรือจัดจ้าง', 'ชื่อรายการของงานที่ซื้อหรือจ้าง'),
+    description(/^ชื่อโครงการ/, 'งานที่จัดซื้อหรือจัดจ้าง', 'ชื่อรายการของงานที่ซื้อหรือจ้าง'),
     office,
-    amount('จำนวนเงิน', /^(?:วงเงิน|มูลค่า|งบ)(?:ตาม|ใน)?สัญญา$/, /^ราคา(?:ที่)?ตกลง/),
+    // e-GP repeats the price of a whole project beside each of its contracts
+    amount('จำนวนเงิน', /^(?:วงเงิน(?:งบประมาณ)?|มูลค่า|งบ)(?:ตาม|ใน)?สัญญา$/, /^ราคา(?:ที่)?ตกลง(?!.*ทุกสัญญา)/),
   ],
   vouchers: [
     number('เลขที่เอกสาร', /^(?:เลขที่)?(?:ใบสำคัญ|ฎีกา)/),
@@ -109,8 +114,10 @@ const columns: Record<LedgerKind, readonly Column<FormField>[]> = {
     party('ผู้ยืม', /^(?:ชื่อ)?(?:ผู้ยืม(?:เงิน)?|ลูกหนี้)$/, 'ชื่อ - สกุล', 'Borrower'),
     description('วัตถุประสงค์'),
     office,
-    // what is still owed comes before what was lent
-    amount('ยอดคงค้าง', /^(?:ยอด|จำนวนเงิน)?(?:คงค้าง|คงเหลือ|ค้างชำระ)$/, 'จำนวนเงินยืม'),
+    column('amount', 'money', ['ยอดคงค้าง', /^(?:ยอด|จำนวนเงิน)?(?:คงค้าง|คงเหลือ|ค้างชำระ)$/], {
+      needed: true,
+      fallback: ['จำนวนเงินยืม', 'จำนวนเงิน', ...sums],
+    }),
   ],
   trialBalance: [
     column('account', 'code', [...accountNames, 'เลขที่บัญชี', 'รหัส'], {needed: true, key: true}),

@@ -45,10 +45,14 @@ export type Column<F extends string = string> = {
   field: F
   heading: string
   /**
-   * Everyday headings, the likelier ones first. A pattern sees a heading without spaces and signs, after that of its
-   * group.
+   * Everyday headings. A table with two of them is asked about. A pattern sees a heading without spaces and signs,
+   * after that of its group.
    */
   also?: readonly (string | RegExp)[]
+  /** Headings that mean it only where the table has none of the others: what was lent, for what is still owed. */
+  fallback?: readonly (string | RegExp)[]
+  /** Unknown headings that might mean it too. Beside one of them, the column that was found is asked about. */
+  rivals?: RegExp
   /**
    * Headings that mean it in one table and something else in the next: `เงินเดือน` may be the old pay or the new. They are
    * asked about for each file, and so is a column that only its values would give away.

@@ -12,7 +12,7 @@ export type Heading = {
   label: string
   /** Of the question for its meaning. */
   id: string
-  /** What it may mean, the most literal first. Of two headings with one meaning, the lower rank wins. */
+  /** What it may mean, the most literal first. A lower rank is a closer match. */
   meanings: readonly Meaning[]
   /** It lies under the merged heading of the column before it. */
   isCovered: boolean
@@ -26,8 +26,10 @@ export type Meaning = {column: Column; rank: number}
 
 /** The answer for a column that is not to be read. */
 export const unread = 'unread'
-const answeredRank = -1
-const asideRank = 200
+export const answeredRank = -1
+/** From this rank on, a heading has words beside those that are known. */
+export const asideRank = 200
+export const fallbackRank = 1000
 /** Ranks below this belong to declared headings, the others to everyday ones. */
 export const everydayRank = 10
 /** From this rank on, somebody has to confirm a meaning. */
@@ -49,11 +51,10 @@ export type HeadingReader = ReturnType<typeof headingReader>
 
 export function headingReader({name, columns}: TableForm, answers: Answers) {
   const names = columns.flatMap((column) =>
-    [column.heading, ...(column.also ?? [])].map((each, at) => ({
-      column,
-      rank: at * everydayRank,
-      name: typeof each === 'string' ? wordKey(each) : each,
-    })),
+    [
+      ...[column.heading, ...(column.also ?? [])].map((name, at) => ({name, rank: at * everydayRank})),
+      ...(column.fallback ?? []).map((name) => ({name, rank: fallbackRank})),
+    ].map(({name, rank}) => ({column, rank, name: typeof name === 'string' ? wordKey(name) : name})),
   )
   const byKey = Map.groupBy(names, (each) => each.name)
   const vague = columns.flatMap((column) => (column.perhaps ? {column, rank: vagueRank, name: column.perhaps} : []))

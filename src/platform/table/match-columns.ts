@@ -4,10 +4,19 @@ import {readNationalId} from '../thai/national-id.ts'
 import {readThaiDate} from '../thai/read-thai-date.ts'
 import type {Found} from './find-tables.ts'
 import {type Column, type Kind, type TableForm, wordsOf} from './form.ts'
-import {everydayRank, type Heading, ofAnother, unread, vagueRank} from './headings.ts'
+import {
+  answeredRank,
+  asideRank,
+  everydayRank,
+  fallbackRank,
+  type Heading,
+  ofAnother,
+  unread,
+  vagueRank,
+} from './headings.ts'
 import {filledCells, isNumbering} from './lines.ts'
 import type {Answers} from './reading.ts'
-import {cleanCell, isEmpty, isNothing} from './texts.ts'
+import {cleanCell, isEmpty, isNothing, wordKey} from './texts.ts'
 
 /** A column of the sheet. */
 export type Matched = Heading & {
@@ -20,6 +29,8 @@ export type Matched = Heading & {
   byValues?: true
   /** What it might mean, where somebody has to say. */
   doubts: Column[]
+  /** The field that another column could fill as well. */
+  rivalFor?: Column
 }
 
 export type Matching = {
@@ -112,15 +123,35 @@ function byHeadings(free: readonly Matched[]): Matched[] {
     return [{...best, each, rank: isBelied ? Number.MAX_SAFE_INTEGER : best.rank}]
   })
   const doubled: Matched[] = []
-  for (const [column, rivals] of Map.groupBy(claims, (claim) => claim.column)) {
-    const lowest = Math.min(...rivals.map(({rank}) => rank))
-    const best = rivals.filter(({rank}) => rank === lowest)
-    if (best.length === 1 && lowest < vagueRank) best[0]!.each.column = column
-    else for (const {each} of best) each.doubts.push(column)
-    if (best.length > 1 && lowest < everydayRank) doubled.push(best[1]!.each)
+  for (const [column, own] of Map.groupBy(claims, (claim) => claim.column)) {
+    const lowest = Math.min(...own.map(({rank}) => rank))
+    const best = own.filter(({rank}) => rank === lowest).map(({each}) => each)
+    const couldFill = (each: Matched) => {
+      const rank = own.find((claim) => claim.each === each)?.rank
+      if (rank !== undefined) return rank < rivalsBelow(lowest, column)
+      return lowest !== answeredRank && each.meanings.length === 0 && column.rivals?.test(wordKey(each.label))
+    }
+    const rivals = free.filter((each) => best.includes(each) || (couldFill(each) && hasValuesFor(each, column)))
+    if (rivals.length === 1 && lowest < vagueRank) rivals[0]!.column = column
+    else for (const each of rivals) each.doubts.push(column)
+    if (rivals.length > 1 && lowest < vagueRank) for (const each of rivals) each.rivalFor = column
+    if (best.length > 1 && lowest < everydayRank) doubled.push(best[1]!)
   }
   return doubled
 }
+
+/**
+ * The rank below which a heading competes with the closest match. The declared heading wins over others, except for
+ * money: a wrong amount looks like a right one.
+ */
+function rivalsBelow(lowest: number, {kind}: Column): number {
+  if (lowest === answeredRank || (lowest < everydayRank && kind !== 'money')) return lowest
+  if (lowest >= fallbackRank) return vagueRank
+  return lowest < asideRank && kind !== 'money' ? asideRank : fallbackRank
+}
+
+const hasValuesFor = (each: Matched, column: Column): boolean =>
+  column.kind === 'money' ? each.sample.some((cell) => /[\d๐-๙]/.test(textOf(cell))) : mayBe(each, column)
 
 /** A name or a day that lies in two or three columns becomes one. */
 function joined(all: Matched[], isFree: (each: Matched) => boolean, sampleOf: (places: number[]) => Cell[]): Matched[] {
@@ -161,6 +192,7 @@ function fieldsGiven(matched: readonly Matched[], rows: readonly (readonly Cell[
  * was applied for, and is asked about. @returns whether one was taken
  */
 function byValues(column: Column, isNeeded: boolean, free: readonly Matched[]): boolean {
+  if (free.some(({rivalFor}) => rivalFor === column)) return false
   if (column.first && free[0]) {
     free[0].column = column
     return true

@@ -96,17 +96,25 @@ function heedTitles({titles, sheet, given, records, matched}: Part, {columns}: T
   }
 }
 
+/** The headings of the columns that could each fill this field; '' if there is no such doubt. */
+const rivalNames = (part: Part | undefined, column: Column): string =>
+  (part?.matched ?? []).flatMap(({rivalFor, label}) => (rivalFor === column ? `“${label}”` : [])).join(', ')
+
 function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Asking): void {
   const {id, label, column} = each
   const name = label || columnName(each.at)
-  const doubts = column ? [] : [...each.doubts, ...part.missing.filter((lacked) => mayBe(each, lacked))]
+  const lacking = part.missing.filter((lacked) => rivalNames(part, lacked) === '')
+  const doubts = column ? [] : [...each.doubts, ...lacking.filter((lacked) => mayBe(each, lacked))]
+  const rivalFor = column ? undefined : each.rivalFor
   const asked = {
     id,
-    asks: said('ask.column', {name}),
+    asks: rivalFor
+      ? said('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
+      : said('ask.column', {name}),
     column: name,
     samples: [...new Set(each.sample.map((cell) => shown(cleanCell(cell), 60)))].slice(0, 3),
-    // a column without a heading is known only by its place in this file
-    ...(label !== '' && !each.isVague && {lasting: true as const}),
+    // a column without a heading is known only by its place in this file, and a declared heading is never remembered
+    ...(label !== '' && !each.isVague && label !== rivalFor?.heading && {lasting: true as const}),
     choices: () => [
       ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),
       ...ways(unread),
@@ -118,6 +126,8 @@ function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Ask
   if (column && part.sheet.hiddenColumns?.includes(each.at)) asking.remark(said('remark.hiddenColumn', {name}), where)
   if (column) return
   if (asking.answers[id] === unread) asking.remark(said('remark.unreadColumn', {name}), where)
+  else if (rivalFor)
+    asking.remark(said('remark.rivals', {column: rivalFor.heading, names: rivalNames(part, rivalFor)}), where)
   else asking.remark({key: `workbook.heading.${label ? 'extra' : 'nameless'}`, values: {name}}, where)
 }
 
@@ -150,10 +160,14 @@ function lacksOf(part: Part | undefined, needed: readonly Column[]): CellProblem
     row: part?.head[0]?.row ?? 1,
     column,
     value,
-    problem: {key: `workbook.heading.${why}`, values: {column}},
+    problem: {key: `workbook.heading.${why}`, values: why === 'rivals' ? {column, names: value} : {column}},
     hint: {key: `workbook.heading.${hint}`, values: {column}},
   })
   const doubled = (part?.doubled ?? []).map(({doubts, label}) => problem(doubts[0]!, label, 'twice', 'keepOne'))
   const missing = (part?.missing ?? needed).filter(({heading}) => !doubled.some(({column}) => column === heading))
-  return [...doubled, ...missing.map((column) => problem(column, '', 'missing', 'addColumn'))]
+  const lacks = missing.map((column) => {
+    const names = rivalNames(part, column)
+    return names ? problem(column, names, 'rivals', 'chooseOne') : problem(column, '', 'missing', 'addColumn')
+  })
+  return [...doubled, ...lacks]
 }
