@@ -110,6 +110,7 @@ export const audit: Slice = {
     'audit.renew-keys': later(async () => (await import('./renew-keys.ts')).renewAuditKeys),
     [readLedgerJob]: later(async () => (await import('./ledger/ledger.job.ts')).readLedger),
     [testLedgerJob]: later(async () => (await import('./analysis/analysis.actions.ts')).testLedger),
+    'audit.count-coverage': later(async () => (await import('./analysis/coverage.job.ts')).countCoverage),
     [exportHitsJob]: exportJob(later(async () => (await import('./analysis/hits.sheet.ts')).hitsSheetOf)),
     [exportFindingsJob]: exportJob(later(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
   },

@@ -1,7 +1,7 @@
 // Tests of the amounts of rows.
 import type {Hit, Terms} from './analysis.ts'
-import {type Book, type LedgerTest, purchases, rowsWhere, runs, transactions} from './book.ts'
-import {isPaid} from './doubles.ts'
+import {type Book, isRare, type LedgerTest, purchases, rowsWhere, runs, transactions} from './book.ts'
+import {isPaid, unpaid} from './doubles.ts'
 
 const amountsWhere = (book: Book, is: (amount: number) => boolean) => ({
   hits: rowsWhere(book, (line) => is(book.amount[line]!)),
@@ -61,6 +61,10 @@ export const unusual: LedgerTest = {
   kinds: transactions,
   reads: ['party', 'amount'],
   defaults: () => ({times: 10}),
+  skips: (book) => [
+    ...unpaid(book),
+    {reason: 'fewOfParty', applies: isRare(book, book.party, fewestForUsual, isPaid(book))},
+  ],
   async find(book, {times}) {
     const {party, amount} = book
     const parties = runs(

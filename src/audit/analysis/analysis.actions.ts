@@ -23,7 +23,7 @@ import {shapeOf} from './book.store.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
 import {type Outcome, outcomesOf} from './outcome.ts'
 import {progressOf, results, resultsById, resultsOf} from './result.store.ts'
-import {askedOf, countsOf, nameOf, sentenceOf, storedOutcome} from './result.ts'
+import {askedOf, nameOf, outcomeText, sentenceOf, storedOutcome} from './result.ts'
 import {usualFor} from './usual.store.ts'
 
 const th = translator('th')
@@ -90,9 +90,11 @@ export const testLedger: JobRunner = async (parts, {payload, caller, progress, c
   return inWork(parts, caller, async (work) => {
     const done = rows.map((row, at) => ({row, outcome: outcomes[at] as Outcome}))
     for (const {row, outcome} of done) await results.update(work, row, storedOutcome(outcome))
-    const found = done.filter(({outcome}) => outcome.hitCount > 0)
-    const said = found.map(({row: {kind}, outcome}) => `${nameOf(kind, th)} ${countsOf({kind, ...outcome}, th)}`)
-    const after = {analysisFound: said.length > 0 ? said : th('analysis.found.none')}
+    const notable = done.filter(({outcome}) => outcome.hitCount > 0 || outcome.coverage.untested.length > 0)
+    const lines = notable.map(
+      ({row: {kind}, outcome}) => `${nameOf(kind, th)} ${outcomeText(ledger, {kind, ...storedOutcome(outcome)}, th)}`,
+    )
+    const after = {analysisFound: lines.length > 0 ? lines : th('analysis.found.none')}
     results.tell(work, {ledgerId: ledger.id, unitId: ledger.unitId}, 'ended', {after})
     const result = {location: testsAddress(ledger), said: {key: 'analysis.said.ended'}}
     await conclude(work, result)
@@ -117,7 +119,7 @@ export async function sampleLedger(
 /** Keeps a result that took no job. @returns its id @throws Refusal as `testedEngagement` */
 export async function keepResult(work: Work, ledger: LedgerTable, asked: Asked, outcome: Outcome): Promise<string> {
   await testedEngagement(work, ledger)
-  const after = {analysis: sentenceOf(ledger, asked, th), analysisFound: countsOf({...asked, ...outcome}, th)}
   const row = {...rowOf(ledger, asked), ...storedOutcome(outcome)}
+  const after = {analysis: sentenceOf(ledger, asked, th), analysisFound: outcomeText(ledger, row, th)}
   return results.add(work, row, isSample(asked.kind) ? 'sampled' : 'ended', {after})
 }

@@ -1,7 +1,7 @@
 // Tests and samples over a whole ledger: their names, their parameters, and what they find (docs/ledger-tests.md).
 import type {Message} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
-import {ledgerAddress} from '../ledger/ledger.ts'
+import {type LedgerField, ledgerAddress} from '../ledger/ledger.ts'
 
 /** In the order in which they are shown. Words `analysis.group.<group>` and `analysis.kind.<kind>`. */
 export const testGroups = {
@@ -52,6 +52,22 @@ export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullab
 export type Part = {count: number; amount: number; drawn?: number}
 
 export type Summary = {said?: Message[]; parts?: Part[]}
+
+/** Why a row was passed over: the field that it lacks, or words under `analysis.coverage.reason`. */
+export type Reason =
+  | LedgerField
+  | 'unread'
+  | 'noClass'
+  | 'noHolidays'
+  | 'notPositive'
+  | 'zero'
+  | 'belowLeast'
+  | 'tooFew'
+  | 'fewOfParty'
+  | 'aloneInSeries'
+
+/** The rows that a test judged or a sample could draw, and the others by their reason. */
+export type Coverage = {tested: number; untested: {reason: Reason; rows: number}[]}
 
 /** Its hits come one by one, so that none has to be kept. */
 export type Found = Summary & {hits: Iterable<Hit>}

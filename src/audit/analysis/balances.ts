@@ -48,7 +48,7 @@ export const unbalanced: LedgerTest = {
   reads: ['number', 'net'],
   find: async (book) => ({
     hits: (await byNumber(book, 1))
-      .map((lines) => ({lines, note: {difference: lines.reduce((sum, line) => sum + book.net[line]!, 0)}}))
+      .map((lines) => ({lines, note: {difference: lines.reduce((sum, line) => sum + (book.net[line] || 0), 0)}}))
       .filter(({note}) => note.difference !== 0),
   }),
 }

@@ -18,7 +18,8 @@ export const shapeOf = (ledger: Pick<LedgerTable, 'kind' | 'fields'>): Shape => 
 })
 
 const net = 'coalesce(debit, 0) - coalesce(credit, 0)'
-const isEmpty = (field: string) => `(${field} is null and coalesce(unread, '') not like '%"${field}":%')`
+const isRead = (field: string) => `coalesce(unread, '') not like '%"${field}":%'`
+const isEmpty = (field: string) => `(${field} is null and ${isRead(field)})`
 
 /** What the database works out for each column. */
 const selections = (shape: Shape): Record<Column, string> => ({
@@ -33,7 +34,7 @@ const selections = (shape: Shape): Record<Column, string> => ({
   serial: 'number',
   side: 'account, description',
   difference: `case when unread is null then coalesce(amount, 0) - coalesce(opening, 0) - (${net}) end as difference`,
-  net: `${net} as net`,
+  net: `case when ${['debit', 'credit'].map(isRead).join(' and ')} then ${net} end as net`,
   empty: `case when ${[...filledFields(shape).map(isEmpty), '1 = 0'].join(' or ')} then 1 end as \`empty\``,
   unread: 'case when unread is not null then 1 end as unread',
 })

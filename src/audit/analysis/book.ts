@@ -1,7 +1,7 @@
 // A ledger as numbers: a few bytes for each row, instead of the rows.
 import type {Message} from '../../platform/refusal.ts'
 import type {LedgerField, LedgerKind} from '../ledger/ledger.ts'
-import type {Found, Hit, Terms} from './analysis.ts'
+import type {Found, Hit, Reason, Terms} from './analysis.ts'
 import {type Numbers, type Sorted, sorter} from './sorter.ts'
 
 /**
@@ -36,6 +36,8 @@ export type Shape = {kind: LedgerKind; fields: readonly LedgerField[]}
 /** What parameters begin with: the office's limit, the ledger's fiscal year and day, the office's holidays. */
 export type Usual = Pick<Terms, 'limit' | 'from' | 'to' | 'asOf' | 'holidays' | 'years'>
 
+export type Skip = {reason: Reason; applies(line: number): boolean}
+
 export type LedgerTest = {
   /** The kinds of ledger in which it makes sense. */
   kinds: readonly LedgerKind[]
@@ -43,6 +45,8 @@ export type LedgerTest = {
   defaults?(usual: Usual): Partial<Terms>
   /** Its rows only show where something is wrong, so their sum would mean nothing. */
   unsummed?: true
+  /** The rows that it cannot judge although they have all that it reads. */
+  skips?(book: Book, terms: Terms): Skip[]
   find(book: Book, terms: Terms): Promise<Found> | Found
 }
 
@@ -112,6 +116,13 @@ export function countWhere({count}: Book, is: (line: number) => boolean): number
   let found = 0
   for (let line = 1; line <= count; line++) if (is(line)) found += 1
   return found
+}
+
+/** Whether fewer than `fewest` of the `counted` rows share a row's key, which is a small whole number. */
+export function isRare(book: Book, key: Numbers, fewest: number, counted: (line: number) => boolean = () => true) {
+  const counts = new Int32Array(book.count + 1)
+  for (let line = 1; line <= book.count; line++) if (key[line]! >= 0 && counted(line)) counts[key[line]!]! += 1
+  return (line: number): boolean => counts[key[line]!]! < fewest
 }
 
 /** What a result says about rows that a test could not judge; nothing if there are none. */

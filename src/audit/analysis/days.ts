@@ -1,6 +1,6 @@
 // Tests of the days of rows.
 import {dayFrom, dayNumber, weekdayOfNumber} from '../../platform/thai/day.ts'
-import {countWhere, type LedgerTest, partsOf, remarkOn, rowsWhere, transactions} from './book.ts'
+import {type Book, countWhere, type LedgerTest, partsOf, remarkOn, rowsWhere, transactions} from './book.ts'
 
 export const outsidePeriod: LedgerTest = {
   kinds: transactions,
@@ -27,18 +27,20 @@ export const weekends: LedgerTest = {
   },
 }
 
+function isOutsideYears({day}: Book, years: readonly number[]) {
+  const spans = years.map((year) => ({first: dayNumber(dayFrom(year, 1, 1)), last: dayNumber(dayFrom(year, 12, 31))}))
+  return (line: number) =>
+    !Number.isNaN(day[line]) && spans.every(({first, last}) => day[line]! < first || day[line]! > last)
+}
+
 export const holidays: LedgerTest = {
   kinds: transactions,
   reads: ['day'],
   defaults: ({holidays, years}) => ({holidays, years}),
+  skips: (book, {years}) => [{reason: 'noHolidays', applies: isOutsideYears(book, years)}],
   find(book, terms) {
     const names = new Map(Object.entries(terms.holidays).map(([day, name]) => [dayNumber(day), name]))
-    const years = terms.years.map((year) => ({
-      first: dayNumber(dayFrom(year, 1, 1)),
-      last: dayNumber(dayFrom(year, 12, 31)),
-    }))
-    const isUncovered = (day: number) => years.every(({first, last}) => day < first || day > last) && !Number.isNaN(day)
-    const rows = countWhere(book, (line) => isUncovered(book.day[line]!))
+    const rows = countWhere(book, isOutsideYears(book, terms.years))
     return {
       hits: rowsWhere(
         book,

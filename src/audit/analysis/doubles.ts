@@ -1,10 +1,12 @@
 // Tests for what may have been paid twice. Reversals and empty rows are no payments, so only amounts above zero count.
-import {type Book, differ, groups, type LedgerTest, purchases, runs, transactions} from './book.ts'
+import {type Book, differ, groups, type LedgerTest, purchases, runs, type Skip, transactions} from './book.ts'
 
 export const isPaid =
   ({amount}: Book) =>
   (line: number): boolean =>
     amount[line]! > 0
+
+export const unpaid = ({amount}: Book): Skip[] => [{reason: 'notPositive', applies: (line) => amount[line]! <= 0}]
 
 /** Payments of the same amount to the same party, each at most `days` after the one before it. */
 async function samePayments(book: Book, days: number) {
@@ -16,12 +18,14 @@ async function samePayments(book: Book, days: number) {
 export const doubles: LedgerTest = {
   kinds: transactions,
   reads: ['party', 'amount', 'day'],
+  skips: unpaid,
   find: async (book) => groups(await samePayments(book, 0)),
 }
 
 export const nearDoubles: LedgerTest = {
   kinds: transactions,
   reads: ['party', 'amount', 'day'],
+  skips: unpaid,
   defaults: () => ({days: 7}),
   find: async (book, {days}) => groups((await samePayments(book, days)).filter((lines) => differ(lines, book.day))),
 }
@@ -29,6 +33,7 @@ export const nearDoubles: LedgerTest = {
 export const nearAmounts: LedgerTest = {
   kinds: transactions,
   reads: ['party', 'amount', 'day'],
+  skips: unpaid,
   defaults: () => ({percent: 1}),
   async find(book, {percent}) {
     const {party, amount, day} = book
@@ -42,6 +47,7 @@ export const nearAmounts: LedgerTest = {
 export const sameReference: LedgerTest = {
   kinds: purchases,
   reads: ['party', 'reference', 'amount'],
+  skips: unpaid,
   async find(book) {
     const {party, reference} = book
     const lines = await book.sorted([party, reference], isPaid(book))
@@ -52,6 +58,7 @@ export const sameReference: LedgerTest = {
 export const otherParty: LedgerTest = {
   kinds: purchases,
   reads: ['party', 'reference', 'amount'],
+  skips: unpaid,
   async find(book) {
     const {party, reference, amount} = book
     const lines = await book.sorted([reference, amount], isPaid(book))

@@ -1,6 +1,6 @@
 // Compares the first digits of amounts with Benford's law.
 import type {Hit, Part} from './analysis.ts'
-import {type Book, type LedgerTest, partsOf, transactions} from './book.ts'
+import {type Book, countWhere, type LedgerTest, partsOf, transactions} from './book.ts'
 
 /** With fewer amounts, chance alone makes a book look wrong. */
 export const fewestForDigits = 1000
@@ -34,6 +34,13 @@ export const firstDigits: LedgerTest = {
   kinds: transactions,
   reads: ['amount'],
   defaults: () => ({least: 10_00}),
+  skips(book, {least}) {
+    const isTooFew = countWhere(book, (line) => book.amount[line]! >= least) < fewestForDigits
+    return [
+      {reason: 'belowLeast', applies: (line) => book.amount[line]! < least},
+      {reason: 'tooFew', applies: () => isTooFew},
+    ]
+  },
   find(book, {least}) {
     const digitOf = (line: number) => (book.amount[line]! >= least ? firstDigit(book.amount[line]!) : 0)
     const parts = partsOf(book, 9, (line) => digitOf(line) - 1)

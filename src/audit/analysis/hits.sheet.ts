@@ -12,7 +12,7 @@ import {type Hit, isSample} from './analysis.ts'
 import {numberedHits, type ResultRead, rowsByLine, sourceFacts, type Words} from './hits.page.ts'
 import {bookFor, findIn} from './outcome.ts'
 import {resultsById} from './result.store.ts'
-import {askedOf, isWhole, nameOf, noteOf, sentenceOf} from './result.ts'
+import {askedOf, coverageOf, isWhole, nameOf, noteOf, sentenceOf} from './result.ts'
 
 /** For the job that writes it. */
 export const hitsSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
@@ -28,6 +28,7 @@ export function hitsSheet(db: Reader, read: ResultRead, words: Words): Sheet {
   const columns = rowColumns(ledger, lang, t)
   const source = [
     sentenceOf(ledger, askedOf(result), t),
+    coverageOf(ledger, result, t).text,
     ...sourceFacts(read, words).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
   ]
   const blank = isSample(result.kind) ? [t('paper.sample.heading.outcome')] : []
@@ -43,6 +44,8 @@ export function hitsSheet(db: Reader, read: ResultRead, words: Words): Sheet {
       }
       await letOthersIn()
     }
+    // an empty sheet would read as if every row had been found clean
+    if (said !== null) yield [null, ...columns.map(() => null), t('analysis.found.none'), said]
   }
   return {
     name: `${nameOf(result.kind, t)} ${ledger.title}`.replaceAll('/', '-'),

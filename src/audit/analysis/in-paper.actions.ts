@@ -14,7 +14,7 @@ import {testedEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
 import {firstHits, hitTable, numberedHits, type ResultRead, tieSaid} from './hits.page.ts'
 import {findingsFrom, keepLedgerFinding, paperChoices, papersWith, resultsById} from './result.store.ts'
-import {askedOf, countsOf, hashOfResult, nameOf, remarksOf, sentenceOf} from './result.ts'
+import {askedOf, countsOf, coverageOf, hashOfResult, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
 
 const t = translator('th')
@@ -69,7 +69,10 @@ async function newPaper(work: Work, ledger: LedgerTable, chosen: readonly Ledger
     source: t('analysis.paper.source', {title, file, rows: rowCount ?? 0, tie: tieSaid(ledger, t)}),
     workDone: each((result) => sentenceOf(ledger, askedOf(result), t)),
     // what a sample shows is known only once its items were examined
-    result: purpose === 'purpose' ? each((result) => [countsOf(result, t), ...remarksOf(result, t)].join(' ')) : '',
+    result:
+      purpose === 'purpose'
+        ? each((result) => [outcomeText(ledger, result, t), ...remarksOf(result, t)].join(' '))
+        : '',
   }
   return openPaper(work, ledger.engagementId, readForm(workingPaper, texts))
 }
@@ -126,7 +129,11 @@ async function wordsOfFinding(work: Work, read: ResultRead, hits: ReturnType<typ
     ...rows.map((cells) => `- ${cells.flatMap(({column, text}) => (text ? `${column} ${text}` : [])).join(' ')}`),
   ])
   const isCut = table.hits.some(({more}) => more > 0) || (isAll && table.hits.length < (result.hitCount ?? 0))
-  const how = {title: ledger.title, rows: ledger.rowCount ?? 0, does: sentenceOf(ledger, askedOf(result), t)}
+  const how = {
+    title: ledger.title,
+    coverage: coverageOf(ledger, result, t).text,
+    does: sentenceOf(ledger, askedOf(result), t),
+  }
   const opening = [t('analysis.finding.opening', how), isAll ? countsOf(result, t) : t('analysis.finding.these')].join(
     ' ',
   )

@@ -21,7 +21,7 @@ import {
 } from './hits.page.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import {type ListedResult, type paperChoices, resultsById} from './result.store.ts'
-import {askedOf, countsOf, nameOf, remarksOf, sentenceOf} from './result.ts'
+import {askedOf, coverageOf, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
 
 /** The results that a paper holds, in its order, each with its first rows. */
 async function heldBy(
@@ -48,7 +48,8 @@ async function heldBy(
       isSample: isSample(result.kind),
       name: nameOf(result.kind, words.t),
       does: sentenceOf(ledger, askedOf(result), words.t),
-      counts: [countsOf(result, words.t), ...remarksOf(result, words.t)].join(' '),
+      counts: [outcomeText(ledger, result, words.t), ...remarksOf(result, words.t)].join(' '),
+      coverage: coverageOf(ledger, result, words.t),
       facts: sourceFacts(read, words),
       parts: partsTable(result, words.t),
       cut: isCut ? words.t('analysis.paper.cut', {shown: table.hits.length, all: result.hitCount ?? 0}) : null,
@@ -174,7 +175,7 @@ export function toPaperForm(read: LedgerRead, {results, papers, one}: Choices, g
         options: offered.map((result) => ({
           value: result.id,
           label: nameOf(result.kind, t),
-          help: countsOf(result, t),
+          help: outcomeText(ledger, result, t),
         })),
       },
     ],

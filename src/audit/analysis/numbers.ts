@@ -1,6 +1,6 @@
 // Tests of the numbers of documents.
 import type {Hit} from './analysis.ts'
-import {type Book, differ, groups, type LedgerTest, remarkOn, runs, transactions} from './book.ts'
+import {type Book, differ, groups, isRare, type LedgerTest, remarkOn, runs, transactions} from './book.ts'
 
 /** The rows of each number that has at least `fewest`. */
 export async function byNumber(book: Book, fewest: number) {
@@ -22,6 +22,7 @@ export const gaps: LedgerTest = {
   kinds: transactions,
   reads: ['series', 'serial'],
   defaults: () => ({longest: 100}),
+  skips: (book) => [{reason: 'aloneInSeries', applies: isRare(book, book.series, 2)}],
   unsummed: true,
   async find(book, {longest}) {
     const {series, serial} = book
@@ -62,6 +63,9 @@ export const outOfOrder: LedgerTest = {
   kinds: transactions,
   reads: ['series', 'serial', 'day'],
   defaults: () => ({days: 7}),
+  skips: (book) => [
+    {reason: 'aloneInSeries', applies: isRare(book, book.series, 2, (line) => !Number.isNaN(book.day[line]))},
+  ],
   unsummed: true,
   async find(book, {days}) {
     const {series, serial, day} = book

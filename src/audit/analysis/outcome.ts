@@ -2,9 +2,19 @@
 import {letOthersIn} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {type Asked, type Found, isSample, type KeptHit, type ResultKind, type Summary, type Terms} from './analysis.ts'
+import {
+  type Asked,
+  type Coverage,
+  type Found,
+  isSample,
+  type KeptHit,
+  type ResultKind,
+  type Summary,
+  type Terms,
+} from './analysis.ts'
 import {readBook, shapeOf} from './book.store.ts'
 import {amountField, type Book, type Column, sizeOf} from './book.ts'
+import {coverageIn} from './coverage.ts'
 import {ledgerTests} from './ledger-tests.ts'
 import {drawFrom} from './samples.ts'
 
@@ -12,7 +22,14 @@ export const mostKeptRows = 5000
 const mostKeptOfHit = 500
 const hitsATime = 5000
 
-export type Outcome = {hitCount: number; rowCount: number; amount: number | null; summary: Summary; hits: KeptHit[]}
+export type Outcome = {
+  hitCount: number
+  rowCount: number
+  amount: number | null
+  summary: Summary
+  hits: KeptHit[]
+  coverage: Coverage
+}
 
 /** One pass over the ledger serves them all. */
 export function bookFor(db: Reader, ledger: LedgerTable, asked: readonly Asked[], step?: (share: number) => void) {
@@ -38,14 +55,15 @@ export async function outcomesOf(
   const book = await bookFor(db, ledger, asked, (share) => step(share * reading))
   const outcomes: Outcome[] = []
   for (const each of asked) {
-    outcomes.push(await counted(book, each.kind, await findIn(book, each)))
+    const found = await counted(book, each.kind, await findIn(book, each))
+    outcomes.push({...found, coverage: coverageIn(book, shapeOf(ledger), each)})
     step(reading + ((1 - reading) * outcomes.length) / asked.length)
     await letOthersIn()
   }
   return outcomes
 }
 
-async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found): Promise<Outcome> {
+async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found): Promise<Omit<Outcome, 'coverage'>> {
   const isSummed = book.amount.length > 0 && (isSample(kind) || !ledgerTests[kind].unsummed)
   const seen = new Uint8Array(book.count + 1)
   const all = {hitCount: 0, rowCount: 0, amount: 0}

@@ -18,7 +18,18 @@ import {
 } from './hits.page.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {findingsFrom, ListedResult, papersWith} from './result.store.ts'
-import {askedOf, countsOf, hitsOf, isWhole, nameOf, remarksOf, sentenceOf, summaryOf} from './result.ts'
+import {
+  askedOf,
+  countsOf,
+  coverageOf,
+  hitsOf,
+  isWhole,
+  nameOf,
+  outcomeText,
+  remarksOf,
+  sentenceOf,
+  summaryOf,
+} from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
 import {jobOfPage, stateOf} from './tests.page.ts'
 
@@ -60,12 +71,13 @@ export function resultPage(read: ResultPageRead, words: Words) {
       {label: t(`analysis.${list}.title`), href: above},
       {label: nameOf(kind, t), href: null},
     ],
-    badge: isEnded && !isSample(kind) ? stateOf(result, t) : null,
+    badge: isEnded && !isSample(kind) ? stateOf(ledger, result, t) : null,
     lead: sentenceOf(ledger, askedOf(result), t),
     means: t(`analysis.kind.${kind}.means`),
     ...jobOfPage(read.progress, address, t),
     parameters: askedOf(result).parameters,
     counts: isEnded ? countsOf(result, t) : null,
+    coverage: isEnded ? coverageOf(ledger, result, t) : null,
     remarks: [
       ...remarksOf(result, t),
       ...(isEnded && hits.length < (result.hitCount ?? 0) ? [t('analysis.remark.largest', {kept: hits.length})] : []),
@@ -94,7 +106,7 @@ export function resultPage(read: ResultPageRead, words: Words) {
     others: read.others.map((other) => ({
       href: resultAddress(ledger, other.id),
       at: other.recordedAt,
-      said: `${sentenceOf(ledger, askedOf(other), t)} · ${countsOf(other, t)}`,
+      said: `${sentenceOf(ledger, askedOf(other), t)} · ${outcomeText(ledger, other, t)}`,
     })),
   }
 }

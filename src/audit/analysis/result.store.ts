@@ -22,13 +22,21 @@ export const resultsOf = (db: Reader, ledgerId: string): Promise<ListedResult[]>
   db
     .selectFrom('ledgerResult')
     .select(['id', 'ledgerId', 'unitId', 'kind', 'parameters', 'jobId', 'hitCount', 'rowCount', 'amount', 'summary'])
-    .select(['recordedAt', 'recordedByName'])
+    .select(['coverage', 'recordedAt', 'recordedByName'])
     .where('ledgerId', '=', ledgerId)
     .orderBy('id', 'desc')
     .execute()
 
 export const resultsById = async (db: Reader, ids: readonly string[]): Promise<LedgerResultTable[]> =>
   ids.length === 0 ? [] : db.selectFrom('ledgerResult').selectAll().where('id', 'in', ids).execute()
+
+export const uncountedResults = (db: Reader) =>
+  db
+    .selectFrom('ledgerResult')
+    .select(['id', 'ledgerId', 'kind', 'parameters'])
+    .where('hitCount', 'is not', null)
+    .where('coverage', 'is', null)
+    .execute()
 
 /** How the job of a result that has not come yet is getting on; null once the result is there. */
 export async function progressOf(db: Reader, result: ListedResult | undefined): Promise<JobProgress | null> {

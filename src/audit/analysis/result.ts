@@ -2,9 +2,18 @@
 import {createHash} from 'node:crypto'
 import type {Translate} from '../../platform/messages/index.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
+import {ledgerFields} from '../ledger/ledger.ts'
 import {fieldLabel} from '../ledger/rows.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {type Asked, isSample, type KeptHit, type ResultKind, type Summary} from './analysis.ts'
+import {
+  type Asked,
+  type Coverage,
+  isSample,
+  type KeptHit,
+  type Reason,
+  type ResultKind,
+  type Summary,
+} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {sinceField} from './book.ts'
 import {filledFields} from './cells.ts'
@@ -20,10 +29,11 @@ export const askedOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'pa
 export const hitsOf = ({hits}: Pick<LedgerResultTable, 'hits'>): KeptHit[] => JSON.parse(hits ?? '[]')
 export const summaryOf = ({summary}: Pick<LedgerResultTable, 'summary'>): Summary => JSON.parse(summary ?? '{}')
 
-export const storedOutcome = ({summary, hits, ...counts}: Outcome) => ({
+export const storedOutcome = ({summary, hits, coverage, ...counts}: Outcome) => ({
   ...counts,
   summary: JSON.stringify(summary),
   hits: JSON.stringify(hits),
+  coverage: JSON.stringify(coverage),
 })
 
 /** Whether every hit is stored with all its rows. */
@@ -83,8 +93,36 @@ export function countsOf({kind, hitCount, rowCount, amount}: Counted, t: Transla
   return [t(`analysis.found.${way}`, values), ...(amount === null ? [] : [t('analysis.found.sum', {amount})])].join(' ')
 }
 
+type Covered = Pick<LedgerResultTable, 'kind' | 'coverage'>
+
+/** 'n of N' rows, with why not the others. `tested` is null while an earlier version's result is not counted yet. */
+export function coverageOf(ledger: LedgerTable, {kind, coverage}: Covered, t: Translate) {
+  const rows = ledger.rowCount ?? 0
+  if (coverage === null) return {tested: null, rows, untested: [], text: t('analysis.coverage.unknown', {rows})}
+  const {tested, untested}: Coverage = JSON.parse(coverage)
+  const why = (reason: Reason) => {
+    const field = ledgerFields.find((each) => each === reason)
+    return field
+      ? t('analysis.coverage.lacks', {field: fieldLabel(ledger, field, t)})
+      : t(`analysis.coverage.reason.${reason}`)
+  }
+  const reasons = untested
+    .map((each) => t('analysis.coverage.rows', {why: why(each.reason), rows: each.rows}))
+    .join(', ')
+  const key = `analysis.coverage.${isSample(kind) ? 'sample' : 'test'}.${tested === rows ? 'all' : 'some'}`
+  return {tested, rows, untested, text: t(key, {tested, rows, others: rows - tested, reasons})}
+}
+
+/** What was found, never without the rows in which it was looked for. */
+export const outcomeText = (ledger: LedgerTable, result: Counted & Covered, t: Translate): string =>
+  `${countsOf(result, t)} · ${coverageOf(ledger, result, t).text}`
+
 export const noteOf = (kind: ResultKind, {note}: Pick<KeptHit, 'note'>, t: Translate): string | null =>
   note ? t(`analysis.kind.${kind}.note`, note) : null
 
-export const remarksOf = (result: Pick<LedgerResultTable, 'summary'>, t: Translate): string[] =>
-  (summaryOf(result).said ?? []).map(({key, values}) => t(key, values))
+const repeatsCoverage = /\.(?:noSeries|noHolidays|noClass)$/
+
+export const remarksOf = (result: Pick<LedgerResultTable, 'summary' | 'coverage'>, t: Translate): string[] =>
+  (summaryOf(result).said ?? [])
+    .filter(({key}) => result.coverage === null || !repeatsCoverage.test(key))
+    .map(({key, values}) => t(key, values))

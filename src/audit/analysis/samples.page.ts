@@ -6,7 +6,7 @@ import {formatBaht} from '../../platform/thai/money.ts'
 import {type Asked, isSample, resultAddress, sampleKinds, samplesAddress} from './analysis.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
-import {askedOf, nameOf} from './result.ts'
+import {askedOf, coverageOf, nameOf} from './result.ts'
 import {listHead} from './tests.page.ts'
 
 export function samplesPage(read: LedgerRead, results: readonly ListedResult[], t: Translate) {
@@ -21,6 +21,7 @@ export function samplesPage(read: LedgerRead, results: readonly ListedResult[], 
         name: nameOf(result.kind, t),
         rows: result.rowCount,
         amount: result.amount,
+        coverage: coverageOf(ledger, result, t),
         seed: askedOf(result).parameters.seed ?? '',
         by: result.recordedByName,
         at: result.recordedAt,

@@ -2,7 +2,7 @@
 import {invalidField} from '../../platform/refusal.ts'
 import {drawSample} from '../paper/sample.ts'
 import type {Found, Hit, Part, SampleKind, Terms} from './analysis.ts'
-import {type Book, partsOf, sizeOf} from './book.ts'
+import {type Book, countWhere, partsOf, remarkOn, sizeOf} from './book.ts'
 
 /** @throws Refusal invalid: the ledger allows no such sample */
 export function drawFrom(book: Book, kind: SampleKind, terms: Terms): Found {
@@ -27,7 +27,8 @@ function byStrata(book: Book, {size, seed, bounds}: Terms): Found {
     const stratum = strata[place]
     if (stratum?.places.has(++stratum.passed)) hits.push({lines: [line], note: {stratum: place + 1}})
   }
-  return {hits, parts}
+  const unknown = countWhere(book, (line) => Number.isNaN(book.amount[line]))
+  return {hits, parts, ...(unknown > 0 && {said: remarkOn('noAmount', unknown)})}
 }
 
 /** One for each stratum with rows; then one by one to that which would have the most money for each item drawn. */

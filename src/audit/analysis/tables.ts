@@ -11,8 +11,8 @@ declare module '../../platform/db/database.ts' {
 
 /**
  * One run of a test, or one sample. `hitCount` is null until the job has ended; from then on the row never changes.
- * `rowCount` and `amount` are those of all rows hit, while `hits` may hold only the largest. `parameters`, `summary`
- * and `hits` are JSON.
+ * `rowCount` and `amount` are those of all rows hit, while `hits` may hold only the largest. `parameters`, `summary`,
+ * `hits` and `coverage` are JSON. The results of earlier versions get their `coverage` from a job after the upgrade.
  */
 export type LedgerResultTable = Recorded & {
   id: string
@@ -26,6 +26,7 @@ export type LedgerResultTable = Recorded & {
   amount: number | null
   summary: string | null
   hits: string | null
+  coverage: string | null
 }
 
 /** A finding that was drafted from a hit, counted from 1, or from all hits of a result (`hit` null). */

@@ -5,6 +5,7 @@ import {newId} from '../../platform/ids.ts'
 import type {JobProgress} from '../../platform/jobs/index.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {fieldLabel} from '../ledger/rows.page.ts'
+import type {LedgerTable} from '../ledger/tables.ts'
 import {
   type Asked,
   isSample,
@@ -20,7 +21,7 @@ import type {Usual} from './book.ts'
 import {ledgerTests, testsFor} from './ledger-tests.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
-import {askedOf, countsOf, nameOf, sentenceOf, summaryOf} from './result.ts'
+import {askedOf, countsOf, coverageOf, nameOf, sentenceOf, summaryOf} from './result.ts'
 import {typedTerms} from './terms.ts'
 
 /** What the lists of tests and of samples share. */
@@ -71,7 +72,8 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
       hits: last?.hitCount ?? null,
       rows: last?.rowCount ?? null,
       amount: last?.amount ?? null,
-      state: stateOf(last, t),
+      state: stateOf(ledger, last, t),
+      coverage: last ? coverageOf(ledger, last, t) : null,
       counts: last?.hitCount ? countsOf(last, t) : null,
     }
   }
@@ -97,13 +99,15 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
   }
 }
 
-export function stateOf(result: ListedResult | undefined, t: Translate) {
+/** Green only where every row was tested. */
+export function stateOf(ledger: LedgerTable, result: ListedResult | undefined, t: Translate) {
   if (result?.hitCount == null) return {tone: 'neutral', label: t('analysis.state.notRun')}
   if (result.hitCount > 0) return {tone: 'attention', label: t('analysis.state.found')}
   const isJudged = !summaryOf(result).said?.some(({key}) => key === 'analysis.remark.tooFew')
-  return isJudged
-    ? {tone: 'good', label: t('analysis.found.none')}
-    : {tone: 'neutral', label: t('analysis.state.tooFew')}
+  if (!isJudged) return {tone: 'neutral', label: t('analysis.state.tooFew')}
+  const {tested, rows} = coverageOf(ledger, result, t)
+  if (tested === rows) return {tone: 'good', label: t('analysis.found.none')}
+  return {tone: 'neutral', label: t(tested === 0 ? 'analysis.state.noRows' : 'analysis.state.someRows')}
 }
 
 /** `asked` has the parameters with which the form begins. */

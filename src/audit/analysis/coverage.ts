@@ -1,0 +1,35 @@
+// Counts the rows that a test could judge or a sample could draw, and why not the others.
+import {type Asked, type Coverage, isSample, type Reason, type Terms} from './analysis.ts'
+import {type Book, type Column, fieldsFor, type Shape, type Skip} from './book.ts'
+import {ledgerTests} from './ledger-tests.ts'
+
+/** A row counts under the first reason that applies to it. */
+export function coverageIn(book: Book, shape: Shape, asked: Asked): Coverage {
+  const skips = skipsOf(book, shape, asked)
+  const counts = new Map(skips.map(({reason}) => [reason, 0]))
+  let tested = 0
+  for (let line = 1; line <= book.count; line++) {
+    const reason = skips.find(({applies}) => applies(line))?.reason
+    if (reason) counts.set(reason, counts.get(reason)! + 1)
+    else tested += 1
+  }
+  return {tested, untested: [...counts].flatMap(([reason, rows]) => (rows > 0 ? {reason, rows} : []))}
+}
+
+function skipsOf(book: Book, shape: Shape, {kind, parameters}: Asked): Skip[] {
+  const lacking = (column: Column): Skip => ({
+    reason: reasonFor(column, shape),
+    applies: (line) => Number.isNaN(book[column][line]),
+  })
+  if (kind === 'monetary') return [lacking('amount'), {reason: 'zero', applies: (line) => book.amount[line] === 0}]
+  if (isSample(kind)) return []
+  const {reads, skips} = ledgerTests[kind]
+  // these two only mark rows, so a row without a mark was tested as well
+  const needed = reads.filter((column) => column !== 'empty' && column !== 'unread')
+  return [...needed.map(lacking), ...(skips?.(book, parameters as Terms) ?? [])]
+}
+
+function reasonFor(column: Column, shape: Shape): Reason {
+  if (column === 'side') return 'noClass'
+  return column === 'difference' || column === 'net' ? 'unread' : fieldsFor(column, shape)[0]!
+}
