@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {conclude, practice, score} from '../support/assessments.ts'
 import {auditOffice, type Staff} from '../support/audit-office.ts'
 import {read, send} from '../support/audit-plans.ts'
+import {upload} from '../support/others.ts'
 
 const assessments = '/audit/quality/assessments'
 
@@ -67,6 +68,19 @@ test('what is still open goes on in the plan of the next assessment, with its ow
   t.like(before, {badge: {label: 'ยกไปแผนถัดไป'}, follow: null, plan: null})
   t.regex(before.followUps[0].words, /2570/)
   t.is((await read(chief, '/audit/quality/improvements')).total, 1)
+})
+
+test('an improvement that is carried on keeps its evidence', async (t) => {
+  const {chief, auditor, assess, action} = await improving(t)
+  await plan(t, chief, action, auditor.caller.actor.officialId ?? '')
+  t.is(
+    (await upload(auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '2'}, 'กฎบัตร.txt')).status,
+    303,
+  )
+  const [carried] = (await read(chief, await assess('2570', auditor, null))).actions
+  const {files} = await read(chief, carried.href)
+  t.like(files, [{name: 'กฎบัตร.txt'}])
+  t.is((await chief.client.get(files[0].href)).status, 200)
 })
 
 test('cycles stand side by side, the change of each standard told', async (t) => {

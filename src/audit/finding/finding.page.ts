@@ -35,6 +35,8 @@ export type FindingRead = {
   urgent: UrgentStanding | null
   papers: PaperReference[]
   files: Files
+  /** They belong to other findings of the same letter. */
+  filesOfLetter: boolean
   editions: FindingEditionTable[]
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
@@ -113,6 +115,7 @@ export function findingPage(read: FindingRead, reader: PageReader) {
             )
           : null,
     })),
+    filesOfLetter: read.filesOfLetter,
     attach: drafts && row.state !== 'closed' && row.state !== 'withdrawn' ? `${address}/files/new` : null,
     edit: edits ? `${address}/edit` : null,
     correct: corrects ? `${address}/correction` : null,

@@ -1,6 +1,6 @@
 import {shownDocument} from '../../platform/decision/index.ts'
 import {showDocument} from '../../platform/documents/index.ts'
-import {filesFor} from '../../platform/files/index.ts'
+import {filesFor, filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {idPattern} from '../../platform/ids.ts'
@@ -19,7 +19,7 @@ import {type FindingRow, inspectedFinding} from './finding.store.ts'
 import {findingAddress, findingsAddress} from './finding.ts'
 import {papersOfFinding} from './finding-reference.store.ts'
 import {otherFindingSheet} from './others/others.paper.ts'
-import {repliesTo} from './others/others.store.ts'
+import {ofSameLetter, repliesTo} from './others/others.store.ts'
 import {urgentClock, urgentStanding} from './urgent/urgent.ts'
 
 const one = `${findingsAddress}/:id`
@@ -45,12 +45,22 @@ async function showFinding(ctx: Ctx, parts: Parts): Promise<void> {
   const {id, engagementId} = row
   const today = parts.clock.today()
   const clock = row.seriousNotedOn === null ? null : await urgentClock(parts, db, today)
+  const files = await filesFor(parts, 'Finding', id, wordsFor(ctx))
+  // the scan of a letter is sent once, with one of its findings
+  const siblings = engagementId === null && files.length === 0 ? await ofSameLetter(db, row) : []
+  const ofSiblings = await filesForMany(
+    parts,
+    'Finding',
+    siblings.map((each) => each.id),
+    wordsFor(ctx),
+  )
   const read = {
     row,
     engagement: engagementId === null ? undefined : await engagementById(db, engagementId),
     urgent: clock && urgentStanding(row, clock, today),
     papers: engagementId === null ? [] : await papersOfFinding(db, engagementId, id),
-    files: await filesFor(parts, 'Finding', id, wordsFor(ctx)),
+    files: [...files, ...[...ofSiblings.values()].flat()],
+    filesOfLetter: ofSiblings.size > 0,
     editions: row.issuedOn === null ? [] : await editionsOf(db, id),
     panels: await panelsOf(parts, caller, {subject: 'Finding', id}, lang),
     history: await timelineFor(parts, caller, 'Finding', id, lang),

@@ -1,6 +1,6 @@
 import {readerOf, uploadsOf} from '../../audit/index.ts'
 import {can, canSome} from '../../platform/access/ability.ts'
-import {filesFor} from '../../platform/files/index.ts'
+import {filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {changing, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -21,7 +21,7 @@ import {
   type ShownList,
   verificationForm,
 } from './improvement.page.ts'
-import {followUpsOf, improvements, visibleActions} from './improvement.store.ts'
+import {followUpsOf, improvements, lineageOf, visibleActions} from './improvement.store.ts'
 import {
   followUpText,
   improvementAddress,
@@ -105,12 +105,13 @@ async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
   const assessment = await assessmentById(parts.db, row.assessmentId)
   if (!assessment) throw notFound()
   const {actor} = ctx.state.caller
+  const files = await filesForMany(parts, 'ImprovementAction', await lineageOf(parts.db, row), wordsFor(ctx))
   const read = {
     row,
     assessment,
     own: row.state === 'done' && (await isHisOwn(parts.db, row, actor.officialId)),
     followUps: await followUpsOf(parts.db, row.id),
-    files: await filesFor(parts, 'ImprovementAction', row.id, wordsFor(ctx)),
+    files: [...files.values()].flat(),
     history: await timelineFor(parts, ctx.state.caller, 'ImprovementAction', row.id, ctx.state.lang),
   }
   show(ctx, parts, 'quality/improvement/show', improvementPage(read, readerOf(ctx, parts)))

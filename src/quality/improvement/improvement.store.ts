@@ -76,6 +76,21 @@ export async function countUnplannedActions(db: Reader, unitIds: readonly string
   return Number(count)
 }
 
+/** The ids of an improvement and of the same one in earlier plans. */
+export async function lineageOf(db: Reader, row: ImprovementActionTable): Promise<string[]> {
+  const ids = [row.id]
+  for (let id = row.carriedFromId; id !== null; ) {
+    ids.push(id)
+    const earlier = await db
+      .selectFrom('improvementAction')
+      .select('carriedFromId')
+      .where('id', '=', id)
+      .executeTakeFirst()
+    id = earlier?.carriedFromId ?? null
+  }
+  return ids
+}
+
 /** Latest first. */
 export const followUpsOf = (db: Reader, actionId: string): Promise<ImprovementFollowUpTable[]> =>
   db.selectFrom('improvementFollowUp').selectAll().where('actionId', '=', actionId).orderBy('id', 'desc').execute()

@@ -36,6 +36,15 @@ test('a letter stands on the board with its number, its money and the reply that
   )
 })
 
+test('a further finding of a letter shows its scan, and one of another letter does not', async (t) => {
+  const {auditor, agency} = await auditedAgency(t)
+  await upload(auditor, others, letter(agency), 'หนังสือ.txt')
+  const second = await send(t, auditor, others, letter(agency, {title: 'ข้อสอง'}))
+  t.like(await read(auditor, second), {filesOfLetter: true, files: [{name: 'หนังสือ.txt', removal: null}]})
+  const foreign = await send(t, auditor, others, letter(agency, {sourceLetter: 'ตผ 9'}))
+  t.deepEqual((await read(auditor, foreign)).files, [])
+})
+
 test('one reply answers the findings of a letter, may leave another owed, and can be withdrawn', async (t) => {
   const {auditor, governor, agency, rowOf, issued} = await auditedAgency(t)
   const first = await send(t, auditor, others, letter(agency))
