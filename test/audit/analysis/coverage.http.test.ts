@@ -39,12 +39,7 @@ test('a test says how many rows it saw and why not the others, and is green only
   const page = await wordsOf(office.auditor, `${office.address}/tests`)
   t.regex(page, threeOfForty)
   t.notRegex(page, /ครบทั้ง|ทั้งชุดข้อมูล/)
-  const events = await office.parts.db
-    .selectFrom('event')
-    .selectAll()
-    .where('type', '=', 'audit.analysis.ended')
-    .execute()
-  t.regex(JSON.stringify(events), threeOfForty)
+  t.regex(JSON.stringify((await office.read(office.auditor, office.address)).history), threeOfForty)
 })
 
 test('rows that a test passes over by its own terms are not counted as tested', async (t) => {
