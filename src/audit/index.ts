@@ -27,6 +27,7 @@ import {judgedPlan} from './plan/plan-judged.ts'
 import {records} from './records.ts'
 import {reportMatter} from './report/report.ts'
 import {teamAbilities} from './team/team.abilities.ts'
+import {renewTortTies, tortTies} from './tort/tort.ties.ts'
 
 export {
   type Attached,
@@ -66,6 +67,7 @@ export const audit: Slice = {
     teamAbilities(define)
   },
   scopes: {engagement: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
+  ties: tortTies,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
   sends: async () => [
     (await import('./charter/audit-charter.paper.ts')).charterSheet,
@@ -105,7 +107,7 @@ export const audit: Slice = {
   },
   disposes: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
   offers: {Finding: offeredFindings},
-  listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
+  listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits, renewTortTies],
   jobs: {
     'audit.renew-keys': later(async () => (await import('./renew-keys.ts')).renewAuditKeys),
     [readLedgerJob]: later(async () => (await import('./ledger/ledger.job.ts')).readLedger),

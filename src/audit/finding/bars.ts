@@ -1,7 +1,11 @@
 // What bars an auditor from judging whether a finding was put right, today or since the audit it comes from.
 import {successorOf} from '../../personnel/index.ts'
+import {can} from '../../platform/access/ability.ts'
+import {hasRole} from '../../platform/access/actor.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import {forbidden} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
+import type {Work} from '../../platform/work.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {type Impairment, impairmentsOf} from '../team/impairment.store.ts'
 import type {FindingTable} from './tables.ts'
@@ -26,4 +30,17 @@ export async function barsOf(db: Reader, finding: Of, officialId: string, today:
     for (const startedOn of starts)
       found.push(...(await impairmentsOf(db, {...of, agencyId, startedOn}, [officialId], today)))
   return found.filter(({bars}) => bars)
+}
+
+/**
+ * An impaired auditor leaves a finding and its damage to his colleagues. The head of the unit goes on, since nobody
+ * else may be there to do it. @throws Refusal forbidden
+ */
+export async function requireUnbarred(
+  {db, actor, ability, today}: Pick<Work, 'actor' | 'ability' | 'today'> & {db: Reader},
+  finding: Of,
+): Promise<void> {
+  if (actor.officialId === null || !hasRole(actor, 'auditor') || can(ability, 'issue', 'Finding', finding)) return
+  const [bar] = await barsOf(db, finding, actor.officialId, today)
+  if (bar) throw forbidden('tort.problem.barred', {what: bar.what})
 }

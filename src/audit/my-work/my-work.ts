@@ -115,7 +115,7 @@ async function replies(me: Me): Promise<Task[]> {
 
 /**
  * A case is for the auditor in charge; one without, for the team of its finding, or for all where it has none. The head
- * of the unit also sees those that nobody has taken or that are overdue.
+ * of the unit also sees those that nobody has taken, that are overdue, or whose auditor is impaired.
  */
 async function torts(me: Me): Promise<Task[]> {
   const [open, onTeam] = await Promise.all([tortsOf(me.db, me.ability, 'open', me.today), findingsOf(me)])
@@ -123,10 +123,11 @@ async function torts(me: Me): Promise<Task[]> {
     const {auditorId, due} = tort
     const watches = can(me.ability, 'settle', 'TortCase', tort) && (auditorId === null || (due && due.on < me.today))
     const his = tort.caseId === null ? onTeam(tort.engagementId) : auditorId === me.officialId
-    if (!his && !watches) return []
+    const reassigns = can(me.ability, 'reassign', 'TortCase', {unitId: tort.unitId, findingId: tort.id})
+    if (!his && !watches && !reassigns) return []
     return {
       label: say('tort', {title: tort.title}),
-      about: say('tortNext', {next: tort.next ?? 'closing'}),
+      about: reassigns ? {key: 'tort.impairedTodo'} : say('tortNext', {next: tort.next ?? 'closing'}),
       href: tortAddress(tort.id),
       dueOn: due?.on ?? null,
       secret: true,

@@ -9,12 +9,14 @@ import type {Work} from '../../platform/work.ts'
 import {engagementAddress} from '../engagement/engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
 import {isMember} from './team.store.ts'
+import {requireUnimpaired} from './unimpaired.ts'
 
-/** @throws Refusal forbidden, with the reason: neither on the team today nor head of the unit */
-export async function requireTeam(work: Work, engagement: Pick<EngagementTable, 'id' | 'unitId'>): Promise<void> {
+/** @throws Refusal forbidden, with the reason: neither an unimpaired member of the team today nor head of the unit */
+export async function requireTeam(work: Work, engagement: EngagementTable): Promise<void> {
   if (can(work.ability, 'lead', 'Engagement', engagement)) return
-  if (await isMember(work.db, engagement.id, work.actor.officialId, work.today)) return
-  throw forbidden('team.problem.notMember')
+  if (!(await isMember(work.db, engagement.id, work.actor.officialId, work.today)))
+    throw forbidden('team.problem.notMember')
+  await requireUnimpaired(work, engagement)
 }
 
 export const teamAddress = (id: string): string => `${engagementAddress(id)}/team`

@@ -8,7 +8,7 @@ import {conflict, forbidden, invalidField, notFound} from '../../platform/refusa
 import {differs} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
 import {visibleAuditor} from '../auditor/auditor.store.ts'
-import {barsOf} from '../finding/bars.ts'
+import {barsOf, requireUnbarred} from '../finding/bars.ts'
 import {findings} from '../finding/finding.store.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
@@ -24,17 +24,12 @@ type Held = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortS
  */
 async function held(work: Work, findingId: string, action: 'keep' | 'settle', version: number): Promise<Held> {
   const finding = await findings.held(work, findingId, 'follow-up', null)
+  await requireUnbarred(work, finding)
   const row = await caseOf(work.db, work.ability, findingId)
   if (!row && !hasDamage(finding)) throw notFound()
   if ((row?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (!can(work.ability, action, 'TortCase', row ?? {unitId: finding.unitId, auditorId: work.actor.officialId}))
     throw forbidden('tort.problem.notInCharge')
-  const {officialId} = work.actor
-  // the head of the unit sees every case anyway, and where he is the only auditor nobody else could keep it
-  if (officialId !== null && !can(work.ability, 'settle', 'TortCase', finding)) {
-    const [bar] = await barsOf(work.db, finding, officialId, work.today)
-    if (bar) throw forbidden('tort.problem.barred', {what: bar.what})
-  }
   return {finding, row, taken: row ? counting(await stepsOf(work.db, row.id)) : []}
 }
 

@@ -29,9 +29,8 @@ export type TortRead = {
   row: TortCaseTable | undefined
   of: Pick<TortCaseTable, 'unitId' | 'auditorId'>
   steps: TortStepTable[]
-  /** What impairs the auditor in charge today. `isBarred`: he is the reader, and not the head of the unit. */
+  /** What impairs the auditor in charge today. */
   bar: string | null
-  isBarred: boolean
 }
 
 type Beside = {
@@ -51,7 +50,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const {finding, row, of, steps} = read
   const {ability, lang, today, t} = reader
   const {limits} = beside
-  const may = (action: string) => !read.isBarred && can(ability, action, 'TortCase', of)
+  const may = (action: string) => can(ability, action, 'TortCase', of)
   const address = tortAddress(finding.id)
   const taken = counting(steps)
   const standing = standingOf(finding, taken, limits)

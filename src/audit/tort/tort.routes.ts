@@ -13,7 +13,7 @@ import {timelineFor} from '../../platform/trail/index.ts'
 import {agenciesById} from '../agencies.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {sayingGap} from '../disposal/gap.store.ts'
-import {barsOf} from '../finding/bars.ts'
+import {barsOf, requireUnbarred} from '../finding/bars.ts'
 import {findingOf} from '../finding/finding.routes.ts'
 import {ownAuditUnits} from '../own-unit.ts'
 import {readerOf} from '../reader.ts'
@@ -76,25 +76,24 @@ function kindOf(ctx: Ctx): StepKind {
 async function readTort(ctx: Ctx, parts: Parts): Promise<TortRead> {
   const {ability, actor} = ctx.state.caller
   const finding = await findingOf(ctx, parts)
+  const today = parts.clock.today()
+  await requireUnbarred({db: parts.db, actor, ability, today}, finding)
   const row = await caseOf(parts.db, ability, finding.id)
   if (!row && !hasDamage(finding)) throw notFound()
   const of = row ?? {unitId: finding.unitId, auditorId: actor.officialId}
-  const [bar] = row?.auditorId ? await barsOf(parts.db, finding, row.auditorId, parts.clock.today()) : []
-  const isBarred = bar !== undefined && of.auditorId === actor.officialId && !can(ability, 'settle', 'TortCase', of)
-  return {finding, row, of, bar: bar?.what ?? null, isBarred, steps: row ? await stepsOf(parts.db, row.id) : []}
+  const [bar] = row?.auditorId ? await barsOf(parts.db, finding, row.auditorId, today) : []
+  return {finding, row, of, bar: bar?.what ?? null, steps: row ? await stepsOf(parts.db, row.id) : []}
 }
 
 async function toChange(ctx: Ctx, parts: Parts, action: 'keep' | 'settle'): Promise<TortRead> {
   const read = await readTort(ctx, parts)
   if (!can(ctx.state.caller.ability, action, 'TortCase', read.of)) throw forbidden('tort.problem.notInCharge')
-  if (read.isBarred) throw forbidden('tort.problem.barred', {what: read.bar ?? ''})
   return read
 }
 
 /** Whoever is shown a name is on record. */
-async function noteViewed(ctx: Ctx, parts: Parts, {row, steps, isBarred}: TortRead): Promise<void> {
+async function noteViewed(ctx: Ctx, parts: Parts, {row, steps}: TortRead): Promise<void> {
   const {caller} = ctx.state
-  if (isBarred) return
   if (row && can(caller.ability, 'confide', 'TortCase', row) && steps.some(({persons}) => persons !== null))
     await recordSeen(parts, caller, async (work) => cases.tell(work, row, 'viewed'))
 }
@@ -133,10 +132,9 @@ async function showCase(ctx: Ctx, parts: Parts): Promise<void> {
       steps.map(({id}) => id),
       reader.t,
     ),
-    history:
-      row && !read.isBarred
-        ? await timelineFor(parts, ctx.state.caller, 'TortCase', row.id, reader.lang, 5)
-        : {events: [], all: null},
+    history: row
+      ? await timelineFor(parts, ctx.state.caller, 'TortCase', row.id, reader.lang, 5)
+      : {events: [], all: null},
   }
   show(ctx, parts, 'audit/tort/show', tortPage(read, beside, reader))
 }

@@ -23,10 +23,15 @@ async function caseNames(db: Reader, ids: string[]): Promise<Map<string, string>
   return new Map(rows.map(({id, title}) => [id, title]))
 }
 
+/** Ties, by the ids of findings: cases that are closed to an auditor, and those whose auditor in charge is impaired. */
+export const barredTorts = 'audit.barred-torts'
+export const tortsToHandOver = 'audit.torts-to-hand-over'
+
 /**
  * The audit unit and the governor see where each case stands, and its money. 'confide': who may be liable, the notes,
  * the files and the history are for the governor, the head of the unit and the one auditor in charge. The agency sees
- * nothing, since its own head or contact may be the one. 'settle': handing a case over, and ending it early.
+ * nothing, since its own head or contact may be the one. 'settle': handing a case over, and ending it early. An
+ * auditor who is impaired with regard to the agency sees nothing of its cases.
  */
 export const cases = noun('tortCase', {
   subject: 'TortCase',
@@ -38,7 +43,7 @@ export const cases = noun('tortCase', {
     words: 'tort',
     href: (id) => `${tortsAddress}/${id}`,
     routine: ['audit.tort.viewed'],
-    abilities({actor, allow, has, units}) {
+    abilities({actor, allow, forbid, has, tied, units}) {
       if (actor.kind !== 'account') return
       const of = (...roles: Parameters<typeof units>) => ({unitId: {$in: units(...roles)}})
       if (has('governor')) allow(['read', 'confide'], 'TortCase', of('governor'))
@@ -46,6 +51,9 @@ export const cases = noun('tortCase', {
       if (has('auditor')) allow('read', 'TortCase', of('auditor'))
       if (has('auditor') && actor.officialId !== null)
         allow(['confide', 'keep'], 'TortCase', {...of('auditor'), auditorId: actor.officialId})
+      allow('reassign', 'TortCase', {...of('chief-auditor'), findingId: {$in: tied(tortsToHandOver)}})
+      if (tied(barredTorts).length > 0)
+        forbid(['read', 'confide', 'keep'], 'TortCase', {findingId: {$in: tied(barredTorts)}})
     },
   },
 })
@@ -121,12 +129,27 @@ const begun = (db: Reader, ability: Ability, which: Which) => {
 const notBegun = (db: Reader, ability: Ability) =>
   db
     .selectFrom('finding')
+    .innerJoin(
+      db.selectFrom('finding').select(['id as findingId', 'unitId']).as('coming'),
+      'coming.findingId',
+      'finding.id',
+    )
     .where(visible(ability, 'inspect', 'Finding', 'finding'))
+    .where(visible(ability, 'read', 'TortCase', 'coming'))
     .where('finding.state', 'in', openStates)
     .where('finding.damage', '>', sql.lit(0))
     .where(({not, exists, selectFrom}) =>
       not(exists(selectFrom('tortCase').select('tortCase.id').whereRef('tortCase.findingId', '=', 'finding.id'))),
     )
+
+/** All findings that have a case or may get one, whoever asks. */
+export const findingsInTort = (db: Reader) =>
+  db
+    .selectFrom('finding')
+    .leftJoin('tortCase', 'tortCase.findingId', 'finding.id')
+    .select(['finding.id', 'finding.unitId', 'finding.agencyId', 'finding.engagementId'])
+    .select(['tortCase.auditorId', 'tortCase.closedOn'])
+    .where((eb) => eb.or([eb('finding.damage', '>', sql.lit(0)), eb('tortCase.id', 'is not', null)]))
 
 export async function countOpenTorts(db: Reader, ability: Ability): Promise<number> {
   const count = sql<number>`count(*)`.as('count')

@@ -17,7 +17,7 @@ import {signInRoutes} from './sign-in.routes.ts'
 import {undonePanels, undoneTiles} from './undone.ts'
 
 export {makeAccount} from './account.actions.ts'
-export {accountIdOf, anyAccount, officialsWithAccount} from './account.store.ts'
+export {accountIdOf, anyAccount, bumpAccess, officialsWithAccount} from './account.store.ts'
 export {newAccount} from './account.ts'
 export {actorNamed, actorOfAccount} from './account-actor.ts'
 export {linkFor, type MadeLink} from './account-link.actions.ts'

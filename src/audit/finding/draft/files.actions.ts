@@ -5,6 +5,7 @@ import {conflict, invalidField, notFound} from '../../../platform/refusal.ts'
 import type {Work} from '../../../platform/work.ts'
 import {engagementFor} from '../../engagement/engagement.actions.ts'
 import {requireTeam} from '../../team/team.ts'
+import {requireUnbarred} from '../bars.ts'
 import {inspectedFinding} from '../finding.store.ts'
 
 /** @throws Refusal not-found, forbidden; conflict: over; invalid at `file`: none, too large, or not an accepted type */
@@ -29,6 +30,7 @@ async function attachable(work: Work, id: string) {
   const row = await inspectedFinding(work.db, work.ability, id)
   if (!row) throw notFound()
   work.require('draft', 'Finding', row)
+  await requireUnbarred(work, row)
   if (row.state === 'closed' || row.state === 'withdrawn') throw conflict('finding.problem.over')
   if (row.engagementId !== null) await requireTeam(work, await engagementFor(work, row.engagementId, 'work', null))
   return row

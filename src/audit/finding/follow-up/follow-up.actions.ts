@@ -5,7 +5,7 @@ import type {Day} from '../../../platform/thai/day.ts'
 import type {Work} from '../../../platform/work.ts'
 import {engagements} from '../../engagement/engagement.store.ts'
 import {keepInSight} from '../../tort/tort.actions.ts'
-import {barsOf} from '../bars.ts'
+import {barsOf, requireUnbarred} from '../bars.ts'
 import {editionsOf} from '../edition/edition.store.ts'
 import {isWaiting} from '../edition/edition.ts'
 import {findings, lockedFindingsOf} from '../finding.store.ts'
@@ -31,6 +31,7 @@ export async function findingToFollow(work: Work, id: string, action: string, ve
   const seen = await findingFor(work.db, work.ability, 'inspect', id)
   if (!seen) throw notFound()
   work.require(action, 'Finding', seen)
+  await requireUnbarred(work, seen)
   const row = await findings.locked(work, id, version)
   return {...row, responseDueOn: seen.responseDueOn}
 }

@@ -6,6 +6,7 @@ import {differs} from '../../../platform/with-events.ts'
 import type {Work} from '../../../platform/work.ts'
 import {agenciesById} from '../../agencies.ts'
 import {auditUnits} from '../../auditor/auditor.store.ts'
+import {requireUnbarred} from '../bars.ts'
 import {findings} from '../finding.store.ts'
 import {assertFollowedUp, findingToFollow} from '../follow-up/follow-up.actions.ts'
 import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
@@ -36,6 +37,7 @@ export async function registerFinding(
   work.require('draft', 'Finding', {unitId})
   const problems = await problemsOf(work, given, null)
   if (problems.length > 0) throw invalid(problems)
+  await requireUnbarred(work, {unitId, agencyId: given.agencyId, engagementId: null})
   const {provinceId} = unit
   const row = {...given, unitId, provinceId, number: 0, state: 'issued', closureVerified: 0} as const
   const id = await findings.add(work, 'draft', row, 'registered')
@@ -129,6 +131,7 @@ export async function recordReply(work: Work, id: string, given: Reply, uploads:
   const {letter, sentOn, words, nextDueOn} = given
   for (const findingId of [id, ...given.also]) {
     const each = await findings.locked(work, findingId, null)
+    await requireUnbarred(work, each)
     const reply = await replies.insert(work, {findingId, letter, sentOn, words, wasDueOn: each.replyDueOn})
     await findings.change(work, each, {replyDueOn: nextDueOn}, 'source-replied', {
       ...reply.said,
