@@ -114,8 +114,10 @@ export function coverageOf(ledger: LedgerTable, {kind, coverage}: Covered, t: Tr
 }
 
 /** What was found, never without the rows in which it was looked for. */
-export const outcomeText = (ledger: LedgerTable, result: Counted & Covered, t: Translate): string =>
-  `${countsOf(result, t)} · ${coverageOf(ledger, result, t).text}`
+export function outcomeText(ledger: LedgerTable, result: Counted & Covered, t: Translate): string {
+  const {tested, text} = coverageOf(ledger, result, t)
+  return `${tested === 0 && !result.hitCount ? t('analysis.state.noRows') : countsOf(result, t)} · ${text}`
+}
 
 export const noteOf = (kind: ResultKind, {note}: Pick<KeptHit, 'note'>, t: Translate): string | null =>
   note ? t(`analysis.kind.${kind}.note`, note) : null

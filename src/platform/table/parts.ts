@@ -124,7 +124,8 @@ function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Ask
   const where = {row: placeOf(part.sheetAt, part.head[0]?.row ?? 1), column: name}
   if (column && each.byValues) asking.remark(said('remark.byValues', {name, column: column.heading}), where)
   if (column && part.sheet.hiddenColumns?.includes(each.at)) asking.remark(said('remark.hiddenColumn', {name}), where)
-  if (column) return
+  // a needed column is among the problems already
+  if (column || rivalFor?.needed) return
   if (asking.answers[id] === unread) asking.remark(said('remark.unreadColumn', {name}), where)
   else if (rivalFor)
     asking.remark(said('remark.rivals', {column: rivalFor.heading, names: rivalNames(part, rivalFor)}), where)

@@ -39,7 +39,9 @@ test('a test says how many rows it saw and why not the others, and is green only
   const page = await wordsOf(office.auditor, `${office.address}/tests`)
   t.regex(page, threeOfForty)
   t.notRegex(page, /ครบทั้ง|ทั้งชุดข้อมูล/)
-  t.regex(JSON.stringify((await office.read(office.auditor, office.address)).history), threeOfForty)
+  const history = JSON.stringify((await office.read(office.auditor, office.address)).history)
+  t.regex(history, threeOfForty)
+  t.regex(history, /จำนวนเงินสูงผิดปกติ ไม่มีแถวที่ทดสอบได้/)
 })
 
 test('rows that a test passes over by its own terms are not counted as tested', async (t) => {
