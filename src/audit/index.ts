@@ -29,6 +29,7 @@ import {records} from './records.ts'
 import {auditRecords} from './records-begin.store.ts'
 import {reportMatter} from './report/report.ts'
 import {teamAbilities} from './team/team.abilities.ts'
+import {renewTortTies, tortTies} from './tort/tort.ties.ts'
 
 export {
   type Attached,
@@ -68,6 +69,7 @@ export const audit: Slice = {
     teamAbilities(define)
   },
   scopes: {engagement: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
+  ties: tortTies,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
   sends: async () => [
     (await import('./charter/audit-charter.paper.ts')).charterSheet,
@@ -112,11 +114,12 @@ export const audit: Slice = {
   },
   disposes: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
   offers: {Finding: offeredFindings},
-  listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits],
+  listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits, renewTortTies],
   jobs: {
     'audit.renew-keys': later(async () => (await import('./renew-keys.ts')).renewAuditKeys),
     [readLedgerJob]: later(async () => (await import('./ledger/ledger.job.ts')).readLedger),
     [testLedgerJob]: later(async () => (await import('./analysis/analysis.actions.ts')).testLedger),
+    'audit.count-coverage': later(async () => (await import('./analysis/coverage.job.ts')).countCoverage),
     [exportHitsJob]: exportJob(later(async () => (await import('./analysis/hits.sheet.ts')).hitsSheetOf)),
     [exportFindingsJob]: exportJob(later(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
   },
