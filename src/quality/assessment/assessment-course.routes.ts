@@ -51,7 +51,7 @@ export function assessmentCourseRoutes(router: Routes, parts: Parts): void {
     show: (ctx, given) => showConclusion(ctx, parts, given),
     submit: (ctx) =>
       change(ctx, parts, 'concluded', (work, id) =>
-        concludeAssessment(work, parts.keys, id, readForm(conclusionText, ctx.state.body)),
+        concludeAssessment(work, id, readForm(conclusionText, ctx.state.body)),
       ),
   })
   formRoute(router, {

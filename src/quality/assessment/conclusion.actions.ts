@@ -1,5 +1,4 @@
 import {conflict, invalid, invalidField} from '../../platform/refusal.ts'
-import type {Keys} from '../../platform/secrets.ts'
 import type {Work} from '../../platform/work.ts'
 import {planImprovements} from '../improvement/improvement-plan.actions.ts'
 import {edition} from '../standard/standard.ts'
@@ -14,7 +13,6 @@ import {concluded, lackOf} from './practice-score.ts'
  */
 export async function concludeAssessment(
   work: Work,
-  keys: Keys,
   id: string,
   {summary, completedOn, improvementPlanOn, reportedOn, version}: ConclusionText,
 ): Promise<void> {
@@ -31,7 +29,7 @@ export async function concludeAssessment(
   if (rows.some((each) => lackOf(each, scale, row.onPaper === 0))) throw conflict('assessment.problem.incomplete')
   const result = concluded(rows, scale)
   if (!result) throw conflict('assessment.problem.nothingCounts')
-  const planned = await planImprovements(work, keys, row, rows)
+  const planned = await planImprovements(work, row, rows)
   const changes = {
     state: reportedOn === null ? 'concluded' : 'reported',
     reportedOn,

@@ -49,7 +49,7 @@ async function assess(parts: Parts, {year, ago, on, completedOn}: Made): Promise
   const paper = await actingOn(parts, on)('chief-auditor', async (work, then): Promise<string | null> => {
     await fill(work, id, ago)
     const version = (await assessmentById(work.db, id))?.version ?? 1
-    await concludeAssessment(work, parts.keys, id, {
+    await concludeAssessment(work, id, {
       summary: summaryOf(fromOutside),
       completedOn,
       improvementPlanOn: fromOutside ? addDays(completedOn, 45) : null,

@@ -1,10 +1,8 @@
 // The plan that follows an assessment: its gaps with their remedies, and what earlier plans left open.
-import {copyFiles, filesOfRecord} from '../../platform/files/index.ts'
-import type {Keys} from '../../platform/secrets.ts'
 import type {Work} from '../../platform/work.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
 import {actionsOfAssessment, deleteAction, followUps, improvements, standingActions} from './improvement.store.ts'
-import {improvementSubject, isPlanned, isStanding} from './improvement.ts'
+import {isPlanned, isStanding} from './improvement.ts'
 import type {ImprovementActionTable} from './tables.ts'
 
 type Needed = Pick<ImprovementActionTable, 'standard' | 'practice' | 'gap' | 'remedy'>
@@ -15,7 +13,6 @@ const needed = (rows: readonly PracticeScoreTable[]): Needed[] =>
 /** @returns whether everything has an owner and a day already; this is also true when there is nothing to improve */
 export async function planImprovements(
   work: Work,
-  keys: Keys,
   assessment: QualityAssessmentTable,
   rows: readonly PracticeScoreTable[],
 ): Promise<boolean> {
@@ -36,12 +33,7 @@ export async function planImprovements(
     )
   const goneOn = new Set(fresh.map(({carriedFromId}) => carriedFromId))
   const carried = earlier.filter(({id}) => !goneOn.has(id)).map((each) => actionOf(assessment, each, each))
-  const actions = [...fresh, ...carried]
-  for (const [at, subjectId] of (await improvements.insertAll(work, actions)).entries()) {
-    const from = actions[at]?.carriedFromId
-    const files = from ? await filesOfRecord(work.db, improvementSubject, from) : []
-    await copyFiles(work, keys, files, {subject: improvementSubject, subjectId, unitId: assessment.unitId})
-  }
+  await improvements.insertAll(work, [...fresh, ...carried])
   for (const each of earlier) await carry(work, each, assessment)
   return (await actionsOfAssessment(work.db, assessment.id)).filter(isStanding).every(isPlanned)
 }
