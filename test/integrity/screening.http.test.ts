@@ -1,5 +1,6 @@
 import test from 'ava'
 import {addAccused} from '../../src/integrity/docket/docket.actions.ts'
+import {addBar} from '../../src/integrity/docket/guard.ts'
 import {lockDocket} from '../../src/integrity/docket/held.ts'
 import {refusedAt} from '../support/dockets.ts'
 import {clerk, nextOn, offeredOn, ours, panelsOn, screeningOffice} from '../support/triage.ts'
@@ -155,6 +156,18 @@ test('joining shows nobody a docket that is closed to him, nor that there is one
   await officer.post((await later.page(officer)).steps[0].withdraw, {reason: 'คนละเรื่อง'})
   const shown = JSON.stringify(await later.page(head))
   t.false(shown.includes(hidden) || shown.includes(earlier.id))
+})
+
+test('a complaint does not join a docket that is open to somebody who is barred from it', async (t) => {
+  const {docket, chief, bySystem} = await screeningOffice(t)
+  const earlier = await docket()
+  const later = await docket({receivedOn: '2026-10-05'})
+  const bar = (id: string) =>
+    bySystem(async (work) => addBar(work, (await lockDocket(work, id)).docket, chief, 'named'))
+  await bar(later.id)
+  t.deepEqual(refusedAt(await later.send('joined', {reference: earlier.reference})), ['reference'])
+  await bar(earlier.id)
+  await later.take('joined', {reference: earlier.reference})
 })
 
 test('a complaint does not join a docket that is open to somebody it accuses', async (t) => {
