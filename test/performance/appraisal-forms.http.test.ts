@@ -150,6 +150,25 @@ test('government employees have a round of their own for the whole year', async 
   const own = items.find(({name}: {name: string}) => name.startsWith('พนักงานราชการ'))
   const paper = await send(t, hr, `${own.href}/proposal`, {route: 'governor'})
   await send(t, governor, `${paper}/signature`, {outcome: 'approve', version: '1'})
+  await hr.postJson('/registers', {})
+  const register = (await hr.getJson('/registers'))
+    .json()
+    .items.find(({name}: {name: string}) => name === 'ประกาศจังหวัด')
+  for (const takenOn of ['4/1/2570', '5/1/2570', '15/1/2570'])
+    await send(t, hr, `${register.href}/entries`, {label: 'ประกาศ', takenOn})
+  const {version} = await parts.db
+    .selectFrom('appraisalRound')
+    .select('version')
+    .where('id', '=', own.href.slice(-26))
+    .executeTakeFirstOrThrow()
+  for (const announcementNumber of ['2/2570', '4/2570']) {
+    const refused = await hr.postJson(`${own.href}/announcement`, {
+      announcedOn: '15/1/2570',
+      announcementNumber,
+      version,
+    })
+    t.deepEqual(Object.keys(refused.json().error.fields), ['announcementNumber'])
+  }
   await sendNow(t, hr, `${own.href}/announcement`, {announcedOn: '15/1/2570', announcementNumber: '3/2570'})
   t.is((await hr.get(`${own.href}/edit`)).status, 409)
   await send(t, hr, `${own.href}/forms`)

@@ -2,6 +2,7 @@ import {can} from '../../platform/access/ability.ts'
 import {type Ended, propose} from '../../platform/decision/index.ts'
 import {keepIssued} from '../../platform/documents/index.ts'
 import {conflict, invalidField, notFound} from '../../platform/refusal.ts'
+import {announcementRegister, typedNumberProblem} from '../../platform/register/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import {addDays, addMonths} from '../../platform/thai/day.ts'
 import {fiscalYearStart} from '../../platform/thai/fiscal-year.ts'
@@ -139,8 +140,27 @@ export async function announceRound(work: Work, parts: Parts, id: string, given:
   if (published.announcedOn > work.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
   if (round.approvedOn !== null && published.announcedOn < round.approvedOn)
     throw invalidField('announcedOn', 'appraisalRound.problem.beforeApproval', {day: round.approvedOn})
+  await requireOwnNumber(work, round, 'announcementNumber', {
+    text: published.announcementNumber,
+    on: published.announcedOn,
+  })
   await rounds.change(work, round, {...published, state: 'announced'}, 'announced')
   await keepIssued(work, parts, announcement, id, {on: published.announcedOn})
+}
+
+/** Only a round of the province itself has a register of announcements. @throws Refusal invalid at `field` */
+export async function requireOwnNumber(
+  work: Work,
+  {unitId}: AppraisalRoundTable,
+  field: string,
+  typed: {text: string; on: string},
+) {
+  const problem = await typedNumberProblem(
+    work.db,
+    {provinceId: unitId, code: announcementRegister},
+    {...typed, cited: true},
+  )
+  if (problem) throw invalidField(field, problem.key, problem.values)
 }
 
 export const keepsRound = (ability: Work['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>

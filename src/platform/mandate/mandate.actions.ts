@@ -1,6 +1,7 @@
 import {can} from '../access/ability.ts'
 import {openUnits} from '../identity/person.store.ts'
 import {conflict, invalid, notFound, type Problem} from '../refusal.ts'
+import {orderRegister, typedNumberProblem} from '../register/index.ts'
 import type {Parts} from '../slice.ts'
 import type {Work} from '../work.ts'
 import {mandates, openAccounts, renewAbility} from './mandate.store.ts'
@@ -38,6 +39,12 @@ async function assertKnown(work: Work, parts: Pick<Parts, 'slices'>, given: NewM
   const reached = await reachOf(work, parts, given.unitId)
   if (given.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
   if (given.accountId === work.actor.accountId) wrong('accountId', 'mandate.problem.oneself')
+  // the holder of a lower office may have issued the order from a book of his own
+  if (given.office === 'governor') {
+    const typed = {text: given.orderNumber, on: given.orderedOn, cited: true} as const
+    const message = await typedNumberProblem(work.db, {provinceId: given.unitId, code: orderRegister}, typed)
+    if (message) problems.push({field: 'orderNumber', message})
+  }
   if (problems.length > 0) throw invalid(problems)
 }
 

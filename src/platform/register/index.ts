@@ -16,6 +16,7 @@ export {
 export {beginYear} from './register.actions.ts'
 export {nextOrderNumber} from './register.store.ts'
 export {
+  announcementRegister,
   certificateRegister,
   orderRegister,
   paperYears,
@@ -24,6 +25,7 @@ export {
   registerYear,
   writtenNumber,
 } from './register.ts'
+export {keepTypedOrderNumber, typedNumberProblem} from './typed-number.ts'
 
 export const registers: Slice = {
   name: 'registers',

@@ -21,7 +21,7 @@ export type WantedNumber =
   | {manner: 'next'}
   | {manner: 'reserved' | 'back-filled'; number: number; reason: string | null}
 
-type Which = {provinceId: string; code: string}
+export type Which = {provinceId: string; code: string}
 
 export const told = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | 'unitId'>) => ({
   type: `registers.register.${verb}`,

@@ -134,13 +134,20 @@ export async function countsOf(db: Reader, ids: string[]): Promise<Map<string, M
   return counts
 }
 
-/** The number that the province's next order of a year would get. */
-export async function nextOrderNumber(db: Reader, unitId: string, year: number): Promise<number> {
-  const register = await withKind(db)
-    .where('register.unitId', '=', unitId)
-    .where('code', '=', orderRegister)
+export const registerOf = (db: Reader, {provinceId, code}: {provinceId: string; code: string}, year: number) =>
+  withKind(db)
+    .where('register.unitId', '=', provinceId)
+    .where('code', '=', code)
     .where('year', '=', year)
     .executeTakeFirst()
+    .then((row) => row && withPapers(db, row))
+
+export const provinceName = async (db: Reader, id: string): Promise<string> =>
+  (await db.selectFrom('unit').select('name').where('id', '=', id).executeTakeFirstOrThrow()).name
+
+/** The number that the province's next order of a year would get. */
+export async function nextOrderNumber(db: Reader, unitId: string, year: number): Promise<number> {
+  const register = await registerOf(db, {provinceId: unitId, code: orderRegister}, year)
   return Math.max(register?.lastNumber ?? 0, ...(await ownPapers(db, unitId, year)).keys()) + 1
 }
 

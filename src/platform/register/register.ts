@@ -19,6 +19,8 @@ export const firstKinds = [
 /** The register of orders of the province. */
 export const orderRegister = 'order'
 
+export const announcementRegister = 'announcement'
+
 /** The register of certificates (หนังสือรับรอง), which have numbers of their own. */
 export const certificateRegister = 'certificate'
 

@@ -2,7 +2,7 @@ import {keepIssued} from '../../../platform/documents/index.ts'
 import {conflict, invalidField} from '../../../platform/refusal.ts'
 import type {Parts} from '../../../platform/slice.ts'
 import type {Work} from '../../../platform/work.ts'
-import {roundKept} from '../../round/round.actions.ts'
+import {requireOwnNumber, roundKept} from '../../round/round.actions.ts'
 import {bandsOf} from '../../round/round.ts'
 import {honoursList} from './honours.paper.ts'
 import {honours, honoursHeld} from './honours.store.ts'
@@ -26,6 +26,8 @@ export async function publishHonours(
     throw invalidField('publishedOn', 'appraisal.problem.beforeTold', {day: round.toldOn})
   const before = await honoursHeld(work.db, roundId)
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
+  if (published.number && published.number !== before?.number)
+    await requireOwnNumber(work, round, 'number', {text: published.number, on: published.publishedOn})
   const given = {roundId, ...published, percents: JSON.stringify(percents)}
   await honours.put(work, before, given, 'names-published', {unitId: round.unitId})
   await keepIssued(work, parts, honoursList, roundId, {on: published.publishedOn})
