@@ -53,7 +53,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (actor.kind === 'nobody') return
   allow('read', 'Unit')
   if (actor.kind !== 'account') {
-    allow(['read', 'create', 'correct', 'export', 'reveal'], 'Official')
+    allow(['read', 'create', 'correct', 'export', 'reveal', 'erase'], 'Official')
     allow(['open', 'rename', 'move', 'merge', 'close', 'import'], 'Unit')
     allow(['read', 'keep'], 'OfficialFamily')
     allow(['read', 'answer'], 'CorrectionRequest')
@@ -74,6 +74,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow(['read', 'answer'], 'CorrectionRequest', within(...registrars))
   }
   if (has('hr-head')) allow(['read', 'keep'], 'OfficialFamily', within('hr-head'))
+  if (has('hr-head')) allow('erase', 'Official', within('hr-head'))
   if (has('governor'))
     allow(
       'read',

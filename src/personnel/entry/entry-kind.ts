@@ -30,6 +30,8 @@ export type EntryKind = {
   to: 'required' | 'optional' | 'none'
   /** One that is removed is shown nowhere but in the trail. */
   erased?: true
+  /** The fields that an order does not decide, and that may be corrected in an entry that one wrote. */
+  besideOrder?: readonly string[]
   /** May begin on a future day. */
   ahead?: true
   /** Only one entry may begin on the same day. */
@@ -143,10 +145,11 @@ const kinds = [
     fields: [
       text('penalty', {max: 60, suggestions: ['ภาคทัณฑ์', 'ตัดเงินเดือน', 'ลดเงินเดือน', 'ปลดออก', 'ไล่ออก']}),
       text('penaltyTerms', optional),
+      text('penaltyPay', optional),
       text('penaltySection'),
       text('penaltyOrder'),
     ],
-    says: {what: ['penalty', 'penaltyTerms'], beside: ['penaltySection', 'penaltyOrder']},
+    says: {what: ['penalty', 'penaltyTerms'], beside: ['penaltyPay', 'penaltySection', 'penaltyOrder']},
   },
   {
     name: 'contract',
@@ -157,6 +160,7 @@ const kinds = [
     ahead: true,
     exclusive: true,
     of: 'พนักงานราชการ',
+    besideOrder: ['payGroup', 'insured'],
     fields: [
       text('contractNumber'),
       select('payGroup', ['services', 'technical', 'administration', 'professional', 'specialist', 'expert'], optional),

@@ -17,6 +17,7 @@ import {entryEvent, fieldsOfEntry} from './entry-event.ts'
 import {attachAll} from './entry-files.ts'
 import {type Body, type EntryGiven, readEntry} from './entry-form.ts'
 import type {EntryKind} from './entry-kind.ts'
+import {requireAsOrdered, requireByHand} from './entry-ordered.ts'
 import {formerName, nameOn, namesSought} from './name-borne.ts'
 
 /** The file and the kind that an entry belongs to. */
@@ -70,11 +71,13 @@ const reasoned = z.object({version: z.coerce.number('official.form.versionMissin
 export async function correctEntry(work: Work, place: Place, entryId: string, sent: Sent): Promise<void> {
   const row = await kept(work, place)
   const {kind} = place
+  const isOrdered = await requireByHand(work.db, work.ability, {kind, row, entryId, verb: 'correction'})
   const asked = reasoned.safeParse({...sent.body})
   const problems: Problem[] = asked.success ? [] : reasonProblems(sent.body)
   const given = readEntry(kind, sent.body, {birthDate: row.birthDate, today: work.today}, problems)
   const {version, reason} = readForm(reasoned, sent.body)
   const before = await holding(work, place, entryId, version)
+  if (isOrdered) requireAsOrdered(kind, before, given)
   await requireNoOverlap(work, place, given, entryId)
   const after = said(work, place, given, {deed: 'corrected', reason, version: before.version + 1, entryId})
   const isSame = JSON.stringify(fieldsOfEntry(before)) === JSON.stringify(fieldsOfEntry(after))
@@ -100,6 +103,7 @@ export async function endEntry(work: Work, place: Place, entryId: string, body: 
   const row = await kept(work, place)
   const {kind} = place
   if (kind.to === 'none') throw notFound()
+  await requireByHand(work.db, work.ability, {kind, row, entryId, verb: 'end'})
   const {validTo, version, reason} = readForm(ending, body)
   const before = await holding(work, place, entryId, version)
   if (validTo < (before.validFrom ?? row.birthDate)) throw invalidField('validTo', 'entry.problem.backward')
@@ -121,6 +125,7 @@ export async function endEntry(work: Work, place: Place, entryId: string, body: 
  */
 export async function removeEntry(work: Work, place: Place, entryId: string, body: Body): Promise<void> {
   const row = await kept(work, place)
+  await requireByHand(work.db, work.ability, {kind: place.kind, row, entryId, verb: 'removal'})
   const {version, reason} = readForm(reasoned, body)
   const before = await holding(work, place, entryId, version)
   const by = {at: work.now, name: work.actor.name, removed: {reason}}

@@ -14,6 +14,7 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {type Entry, entriesAddress, entriesOn} from './entry.ts'
 import {paperKinds} from './entry-files.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
+import type {EntryVerb} from './entry-ordered.ts'
 import {besideOf, daysOf, stateOf, type Words, whatOf} from './entry-words.ts'
 
 const above = (row: OfficialRow, t: Translate) => [
@@ -21,17 +22,21 @@ const above = (row: OfficialRow, t: Translate) => [
   {label: fullName(row), href: officialAddress(row.id)},
 ]
 
+const verbLabels = {correction: 'entry.correct', end: 'entry.end', removal: 'entry.remove'}
+
 type KindRead = {
   row: OfficialRow
   kind: EntryKind
   entries: readonly Entry[]
   files: ReadonlyMap<string, ShownFile[]>
   keeps: boolean
+  /** The entries that an order wrote, and what the reader may still do with them. */
+  ordered: {ids: ReadonlySet<string>; verbs: readonly EntryVerb[]}
   today: Day
 }
 
 /** `GET /personnel/officials/:id/entries/:kind`: all entries of one kind, including corrected ones. */
-export function entriesPage({row, kind, entries, files, keeps, today}: KindRead, words: Words) {
+export function entriesPage({row, kind, entries, files, keeps, ordered, today}: KindRead, words: Words) {
   const {t} = words
   const title = t(`entry.kind.${kind.name}.title`)
   const address = entriesAddress(row.id, kind)
@@ -39,6 +44,10 @@ export function entriesPage({row, kind, entries, files, keeps, today}: KindRead,
   const gone = entries.filter(({removed, supersededAt}) => removed === 1 || supersededAt !== null)
   const items = holding.map(({entry, state}) => {
     const place = `${address}/${entry.entryId}`
+    const isOrdered = ordered.ids.has(entry.entryId)
+    const isOpenEnded = kind.to !== 'none' && entry.validTo === null
+    const usual: EntryVerb[] = isOpenEnded ? ['correction', 'end', 'removal'] : ['correction', 'removal']
+    const verbs = isOrdered ? ordered.verbs : usual
     return {
       ...shown(kind, entry, words),
       id: entry.entryId,
@@ -50,13 +59,8 @@ export function entriesPage({row, kind, entries, files, keeps, today}: KindRead,
         .filter(({entryId}) => entryId === entry.entryId)
         .map((each) => earlierOf(kind, each, words))
         .reverse(),
-      verbs: keeps
-        ? [
-            {label: t('entry.correct'), href: `${place}/correction`},
-            ...(kind.to !== 'none' && entry.validTo === null ? [{label: t('entry.end'), href: `${place}/end`}] : []),
-            {label: t('entry.remove'), href: `${place}/removal`},
-          ]
-        : [],
+      ordered: isOrdered,
+      verbs: keeps ? verbs.map((verb) => ({label: t(verbLabels[verb]), href: `${place}/${verb}`})) : [],
     }
   })
   const threads = new Set(holding.map(({entry}) => entry.entryId))
@@ -168,9 +172,6 @@ export const newEntryForm = ({row, kind, given, t, asks = null}: FormRead, value
     t,
     {...values, ...asks?.values},
   )
-
-const verbs = ['correction', 'end', 'removal'] as const
-export type EntryVerb = (typeof verbs)[number]
 
 /** The form to correct an entry, end it, or remove it as never true. Each asks for a reason. */
 export function entryVerbForm(

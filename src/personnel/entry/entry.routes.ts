@@ -22,10 +22,11 @@ import {
   requireKeep,
   type Sent,
 } from './entry.actions.ts'
-import {type EntryVerb, entriesPage, entryVerbForm, newEntryForm} from './entry.page.ts'
-import {entriesOf, entryHolding} from './entry.store.ts'
+import {entriesPage, entryVerbForm, newEntryForm} from './entry.page.ts'
+import {entriesOf, entryHolding, orderedEntryIds} from './entry.store.ts'
 import {entriesAddress} from './entry.ts'
 import {type EntryKind, entryKind, subjectOf} from './entry-kind.ts'
+import {type EntryVerb, requireByHand, verbsBesideOrder} from './entry-ordered.ts'
 import {noteFamilyViewed} from './family.actions.ts'
 
 const base = '/personnel/officials/:id/entries/:kind'
@@ -78,7 +79,8 @@ async function showKind(ctx: Ctx, parts: Parts): Promise<void> {
   const ids = [...new Set(entries.map(({entryId}) => entryId))]
   const files = await filesForMany(parts, subjectOf(kind), ids, wordsFor(ctx))
   const keeps = mayKeep(caller.ability, kind, row)
-  const read = {row, kind, entries, files, keeps, today: parts.clock.today()}
+  const ordered = {ids: await orderedEntryIds(parts.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
+  const read = {row, kind, entries, files, keeps, ordered, today: parts.clock.today()}
   show(ctx, parts, 'personnel/entry/index', entriesPage(read, wordsOf(ctx)))
 }
 
@@ -105,6 +107,7 @@ async function showVerb(ctx: Ctx, parts: Parts, verb: EntryVerb, given: Given): 
   requireKeep(ctx.state.caller, kind, row)
   const entry = await entryHolding(parts.db, row.id, kind.name, String(ctx.params.entry))
   if (!entry || (verb === 'end' && kind.to === 'none')) throw notFound()
+  await requireByHand(parts.db, ctx.state.caller.ability, {kind, row, entryId: entry.entryId, verb})
   const words = wordsOf(ctx)
   const asks = await asksOf(ctx, parts, row.id)
   const page = entryVerbForm({row, kind, given, t: words.t, asks}, entry, verb, words)

@@ -114,6 +114,15 @@ export async function entriesHeld(db: Reader, entryIds: string[]): Promise<Set<s
   return held
 }
 
+/** Those of one official's entries that an order wrote: each has the id of the order's line. */
+export async function orderedEntryIds(db: Reader, entryIds: string[]): Promise<Set<string>> {
+  const lines = db
+    .selectFrom('personnelOrderLine')
+    .select('id')
+    .where('id', 'in', ['', ...entryIds])
+  return new Set((await lines.execute()).map(({id}) => id))
+}
+
 export const insertEntry = (db: Writer, {details, ...row}: Entry) =>
   db
     .insertInto('officialEntry')

@@ -18,6 +18,18 @@ async function house(t: ExecutionContext) {
   return {...desk, toUnitId, belongs, addPost}
 }
 
+test('where an order made somebody belong is not changed by hand', async (t) => {
+  const {addPost, inForce, hr, official, belongs} = await house(t)
+  await addPost()
+  await inForce({kind: 'transfer'}, {toPositionNumber: '55'})
+  const address = `/personnel/officials/${official.id}/entries/belonging`
+  const [ordered, typed] = (await hr.getJson(address)).json().items
+  t.deepEqual([ordered.verbs.length, typed.verbs.length], [0, 2])
+  for (const verb of ['correction', 'removal'])
+    t.is((await hr.postJson(`${address}/${ordered.id}/${verb}`, {...old, version: 1, reason: 'แก้'})).status, 409)
+  t.like(await belongs(), next)
+})
+
 for (const kind of ['transfer', 'relocate'])
   test(`a post of another department brings its keeper and payer, until the order is cancelled: ${kind}`, async (t) => {
     const {addPost, inForce, belongs, record, enforce} = await house(t)
