@@ -24,6 +24,7 @@ export {namesTyped} from './agenda/agenda-item.ts'
 export {conflictsOf} from './agenda/recusal.ts'
 export type {Reached} from './offer/source.actions.ts'
 export {committeeOfProvince, itemBefore, type Matter, mattersOf, meetingsAhead} from './offer/source.store.ts'
+export {noPenalty, type Penalty, penalties, penaltiesIn} from './resolution/penalty.ts'
 export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.ts'
 
 export const conflictsAmong = later(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)

@@ -11,6 +11,7 @@ import {note} from './docket/note.ts'
 import {grievanceDecided, grievanceSent} from './grievance/grievance.ts'
 import {inquiryKinds} from './inquiry/kinds.ts'
 import {discharged} from './penalty/discharge.ts'
+import {payerTold} from './penalty/payer.ts'
 import {penaltyOrdered} from './penalty/penalty.ts'
 import {penaltyServed} from './penalty/receipt.ts'
 import {closed, reportedUp, superiorAnswered} from './penalty/report.ts'
@@ -59,6 +60,7 @@ export const kinds: readonly StepKind[] = [
   penaltyOrdered,
   discharged,
   penaltyServed,
+  payerTold,
   penaltyCancelled,
   anew,
   broughtBack,

@@ -75,6 +75,7 @@ export const careersFor = later(async () => (await import('./entry/career.store.
 export const recordDecorations = later(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
 export const adoptNewKeys = later(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
 export const citeResolution = later(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
+export const payerOf = later(async () => (await import('./order/discipline/index.ts')).payerOf)
 export const planDiscipline = later(async () => (await import('./order/discipline/index.ts')).planDiscipline)
 export const unansweredAbsences = later(async () => (await import('./order/discipline/index.ts')).unansweredAbsences)
 export const orderDiscipline = later(async () => (await import('./order/discipline/index.ts')).orderDiscipline)

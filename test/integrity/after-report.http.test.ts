@@ -90,7 +90,8 @@ test('whoever sends a step that another recorded since he opened its form is tol
 test('while one decision about him waits for its signature, the other is not what is next', async (t) => {
   const {take, send, inquire, next} = await appointed(t)
   await inquire()
-  await take('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: ''})
+  t.deepEqual(refusedAt(await send('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: ''})), ['section1'])
+  await take('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: '', section1: '82 (2)'})
   t.deepEqual(await next(), ['penalty-ordered', 'discharged'])
   await send('discharged', {way: 'warning', words: 'ผิดเล็กน้อย'})
   t.deepEqual(await next(), [])
@@ -104,7 +105,7 @@ test('no order that he is handed names a witness', async (t) => {
   t.deepEqual(refusedAt(await send('suspended', {how: 'suspended', cause: 'serious', ground: 'disturbs', words})), [
     'words',
   ])
-  await take('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: ''})
+  await take('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: '', section1: '82 (2)'})
   t.deepEqual(refusedAt(await send('discharged', {way: 'warning', words})), ['words'])
   const penalty = {penalty: 'ภาคทัณฑ์', leniency: 'slight', section: '82 (2)', words}
   t.deepEqual(refusedAt(await send('penalty-ordered', penalty)), ['words'])

@@ -54,7 +54,7 @@ test('a changed penalty is a new order that cancels the old and gives the salary
   t.deepEqual(await notes(), ['ตัดเงินเดือน · ร้อยละ 4 เป็นเวลา 3 เดือน'])
   const [old, anew] = await orders()
   t.like([old, anew], [{state: 'cancelled'}, {state: 'applied', number: '2', correctsOrderId: old?.id}])
-  t.deepEqual(await nextSteps(), ['penalty-served'])
+  t.deepEqual(await nextSteps(), ['penalty-served', 'payer-told'])
 })
 
 test('an appeal that is won brings him back and removes the note, also after the docket was closed', async (t) => {
@@ -170,7 +170,8 @@ test('a quashed dismissal leaves no gap in his service', async (t) => {
   Object.assign(parts.clock, clockOn('2027-06-01'))
   await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed'})
   const {value} = (await officer.getJson(newStepAddress(id, 'penalty-cancelled'))).json().form.fields.effectiveOn
-  await take('penalty-cancelled', {effectiveOn: value})
+  t.is(value, '15/1/2570')
+  await take('penalty-cancelled')
   for (const day of ['2027-01-15', '2027-06-01'])
     t.like(await postsHeldOn(parts.db, [accused.officialId], day), [{status: atWork}])
 })

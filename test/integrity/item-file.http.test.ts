@@ -177,7 +177,7 @@ test("the secretary's own case is put on the agenda from the docket, and kept by
   const item = /href="([^"]*\/items\/\w{26})"/.exec((await chair.get(docket.address)).text)?.[1] ?? ''
   t.deepEqual(await statuses([chair, secretary], fileOf(item)), [200, 404])
   await held.resolve(item, {}, chair)
-  await docket.take('resolved', {guilt: 'serious', penalty: 'ปลดออก'})
+  await docket.take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
   t.is((await docket.page()).state, 'resolved')
 })
 

@@ -4,7 +4,7 @@ import {caseFacts} from '../../src/integrity/judged/case-facts.ts'
 import {officialAddress} from '../../src/personnel/official/official.ts'
 import {orderAddress, ordersAddress} from '../../src/personnel/order/order.ts'
 import {clockOn} from '../../src/platform/clock.ts'
-import {act, cut, decidingOffice, reduction, suspension} from '../support/decided.ts'
+import {act, cut, decidingOffice, reduction, reprimand, suspension} from '../support/decided.ts'
 import {refusedAt} from '../support/dockets.ts'
 
 const [atWork, left, suspended] = ['ปฏิบัติราชการ', 'พ้นจากราชการ', 'พักราชการ'] as const
@@ -25,7 +25,7 @@ test('a cut is in the register only once it is signed, with one number, and leav
   t.regex((await head.get(orderAddress(order?.id ?? ''))).text, /1,130 บาท 3 เดือน รวม 3,390/)
   t.like(await file(), {salary: 2_845_500, status: atWork})
   t.deepEqual(await notes(), ['ตัดเงินเดือน · ร้อยละ 4 เป็นเวลา 3 เดือน'])
-  t.deepEqual(await nextSteps(), ['penalty-served', 'reported-up'])
+  t.deepEqual(await nextSteps(), ['penalty-served', 'payer-told', 'reported-up'])
 })
 
 test('the register tells nothing of the case, and its pages cannot undo the order', async (t) => {
@@ -46,7 +46,7 @@ test('the register tells nothing of the case, and its pages cannot undo the orde
 
 test('the note is read by those who read conduct and by the official, and is removed with a law', async (t) => {
   const {minor, notes, notesAddress, head, governor, chief, accused, colleague} = await decidingOffice(t)
-  await (await minor()).take('penalty-ordered', {...act, penalty: 'ภาคทัณฑ์', leniency: 'slight'})
+  await (await minor()).take('penalty-ordered', reprimand)
   for (const who of [governor, accused]) t.deepEqual(await notes(who), ['ภาคทัณฑ์'])
   const file = officialAddress(accused.officialId)
   for (const who of [chief, await colleague('หน่วย หัวหน้า', ['unit-head'])]) {
@@ -64,7 +64,9 @@ test('a penalty fits the offence, follows the resolution, and has all that it ne
   const {minor, serious} = await decidingOffice(t)
   const [slight, grave] = [await minor(), await serious('ปลดออก')]
   const refused = async (docket: typeof slight, fields: object) =>
-    refusedAt(await docket.send('penalty-ordered', {...act, ...fields}))
+    refusedAt(
+      await docket.send('penalty-ordered', {...act, ...(docket === slight && {section: cut.section}), ...fields}),
+    )
   t.deepEqual(await refused(slight, {penalty: 'ปลดออก'}), ['penalty'])
   t.deepEqual(await refused(slight, {penalty: 'ภาคทัณฑ์', cutMonths: '1'}), ['leniency', 'cutMonths'])
   t.deepEqual(await refused(slight, {penalty: 'ตัดเงินเดือน', words: ''}), ['words', 'cutPercent', 'cutMonths'])
@@ -113,7 +115,8 @@ test('a finding of ป.ป.ช. opens the way to court, and unusual wealth is ex
   t.regex(await found.paper(), /ศาลปกครองภายใน 90 วัน/)
   await rich.put('finding-received', {finder: 'nacc-unusual-wealth', serious: true, corruption: true, section: null})
   t.deepEqual(refusedAt(await rich.send('penalty-ordered', {...act, penalty: 'ปลดออก'})), ['penalty'])
-  await rich.take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  t.deepEqual(refusedAt(await rich.send('penalty-ordered', {...act, penalty: 'ไล่ออก'})), ['section'])
+  await rich.take('penalty-ordered', {...act, penalty: 'ไล่ออก', section: '122'})
 })
 
 test('who has left is punished only for a serious offence, and only for three years', async (t) => {

@@ -52,8 +52,6 @@ test('a serious case becomes a secret item that names nobody, and is resolved on
   await held.open()
   await held.resolve(item)
   t.deepEqual(ours(await page()), ['resolved'])
-  for (const wrong of [{guilt: 'serious'}, {guilt: 'minor', penalty: 'ไล่ออก'}, {guilt: 'none', penalty: 'ภาคทัณฑ์'}])
-    t.deepEqual(refusedAt(await step('resolved', wrong as never)), ['penalty'])
   await take('resolved', {...dismissal, onDay: '1/1/2570', letter: 'อื่น'})
   const after = await page(officer)
   t.like(after, {state: 'resolved', steps: [{kind: 'resolved', onDay: '2027-01-15', letter: 'ครั้งที่ 1/2570'}]})
@@ -73,7 +71,11 @@ test('a resolution that is corrected must be read anew; after the order the dock
   await take('resolved', dismissal)
   await correct({text: 'ให้ลงโทษปลดออกจากราชการ'})
   t.like(await page(), {state: 'before-committee', steps: [{words: 'ให้ลงโทษปลดออกจากราชการ'}, {state: 'withdrawn'}]})
-  t.deepEqual(refusedAt(await step('resolved', {...dismissal, answered: first})), ['answered'], 'a form from before')
+  t.deepEqual(
+    refusedAt(await step('resolved', {guilt: 'serious', answered: first})),
+    ['answered'],
+    'a form from before',
+  )
   await take('resolved', {guilt: 'serious', penalty: 'ปลดออก'})
   const none = {salary: null, cutPercent: null, cutMonths: null, cutAMonth: null, replacesStepId: null, orderId: null}
   await put(
@@ -127,6 +129,8 @@ test('the resolution of a department is recorded from its letter, with the scan'
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await put('sent-to-committee', {to: 'department'}, '2026-12-01', accusedIds[0])
   t.deepEqual(refusedAt(await step('resolved', {...dismissal, onDay: '30/11/2569'})), ['letter', 'onDay', 'files'])
+  for (const wrong of [{guilt: 'serious'}, {guilt: 'minor', penalty: 'ไล่ออก'}, {guilt: 'none', penalty: 'ภาคทัณฑ์'}])
+    t.true(refusedAt(await step('resolved', wrong as never)).includes('penalty'))
   const scan = {field: 'files', name: 'มติ.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}
   const fields = {...dismissal, onDay: '20/12/2569', letter: 'กค 0401/9'}
   t.is((await officer.upload(newStepAddress(id, 'resolved'), fields, scan)).status, 303)

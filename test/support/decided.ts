@@ -6,6 +6,7 @@ import {type Colleague, docketOffice} from './dockets.ts'
 
 export const act = {section: 'มาตรา 85 (1)', words: 'เรียกรับเงินจากผู้รับจ้างก่อนเบิกจ่าย'}
 export const cut = {...act, section: '82 (2)', penalty: 'ตัดเงินเดือน', cutPercent: '4', cutMonths: '3'}
+export const reprimand = {...act, section: '82 (2)', penalty: 'ภาคทัณฑ์', leniency: 'slight'}
 export const reduction = {...cut, penalty: 'ลดเงินเดือน', cutMonths: ''}
 export const suspension = {how: 'suspended', cause: 'criminal', ground: 'disturbs', words: 'ถูกฟ้องคดีอาญา'}
 export const ruling = {by: 'commission', letter: 'อ. 12/2570'}

@@ -121,6 +121,7 @@ async function deal(work: Work, {id, itemId, there}: Place, matter: Dealt | unde
     against: null,
     casting: null,
     text: matter.proposal ?? '',
+    penalty: null,
     version: 0,
   } as const
   await resolve(work, id, itemId, {...vote, ...matter.vote})

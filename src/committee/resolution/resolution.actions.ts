@@ -1,6 +1,6 @@
 import type {z} from 'zod'
 import {newId} from '../../platform/ids.ts'
-import {conflict, invalid, invalidField, notFound} from '../../platform/refusal.ts'
+import {conflict, invalid, invalidField, notFound, type Problem} from '../../platform/refusal.ts'
 import type {Work} from '../../platform/work.ts'
 import {itemKept} from '../agenda/agenda-item.actions.ts'
 import {items, partiesOf} from '../agenda/agenda-item.store.ts'
@@ -11,6 +11,7 @@ import {assertQuorum, assertUnconfirmed, openItemOf} from '../room/item-in-room.
 import {roomOf} from '../room/room.actions.ts'
 import {presiderOf, quorumIn, takingPart, tookPart} from '../room/sitting.ts'
 import type {RecusalTable} from '../tables.ts'
+import {decidesPenalty, penaltyProblems, withPenalty} from './penalty.ts'
 import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions, tasks} from './resolution.store.ts'
 import {choicesIn, type dissentForm, resolutionSubject, type taskForm, type VoteInput} from './resolution.ts'
 import {tallyOf} from './vote.ts'
@@ -27,10 +28,11 @@ export async function resolve(work: Work, meetingId: string, itemId: string, giv
   const present = there.map(({id}) => id)
   const counted = tallyOf({...given, choices: choicesIn(given)}, present)
   const wrong = 'problems' in counted ? counted.problems : []
-  const problems = wrong.map(({field, key, values = {}}) => ({field, message: {key, values}}))
-  const {text} = given
-  if (text === null) problems.push({field: 'text', message: {key: 'form.required', values: {}}})
-  if ('problems' in counted || text === null) throw invalid(problems)
+  const problems: Problem[] = wrong.map(({field, key, values = {}}) => ({field, message: {key, values}}))
+  if (given.text === null) problems.push({field: 'text', message: {key: 'form.required', values: {}}})
+  else if (decidesPenalty(item)) problems.push(...penaltyProblems(given.text, given.penalty))
+  if ('problems' in counted || given.text === null || problems.length > 0) throw invalid(problems)
+  const text = decidesPenalty(item) ? withPenalty(given.text, given.penalty) : given.text
   if (!presiderOf(there, row)) throw conflict('room.problem.noPresider')
   const {tally} = counted
   const parties = await partiesOf(work.db, [itemId])

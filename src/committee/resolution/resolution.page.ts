@@ -10,6 +10,7 @@ import type {Seat} from '../meeting/seat.store.ts'
 import type {Remark} from '../minutes/minutes.store.ts'
 import {presiderOf, quorumIn, takingPart, tookPart} from '../room/sitting.ts'
 import type {AgendaItemTable, BallotTable} from '../tables.ts'
+import {decidesPenalty, penaltyChoices} from './penalty.ts'
 import {answerField} from './resolution.ts'
 import {type VoteWay, voteWays} from './vote.ts'
 
@@ -39,6 +40,14 @@ const corrected: FieldDefinition = {
   kind: 'checkbox',
   label: 'resolution.field.corrected',
   help: 'resolution.field.correctedHelp',
+}
+
+const penalty: FieldDefinition = {
+  name: 'penalty',
+  kind: 'radios',
+  label: 'resolution.field.penalty',
+  help: 'resolution.field.penaltyHelp',
+  options: penaltyChoices.map((value) => ({value, label: value})),
 }
 
 /** The fields of one way of voting, for the members who take part. */
@@ -101,6 +110,7 @@ export function votePage(read: Read & Confirming & {way: VoteWay}, given: Given,
     [
       ...voteFields(way, there, t),
       {name: 'text', kind: 'textarea', label: 'resolution.field.text', max: 20_000, rows: 5},
+      ...(decidesPenalty(item) ? [penalty] : []),
       ...read.remarks.map(answerOf),
       ...(read.confirms ? [corrected] : []),
     ],

@@ -9,6 +9,7 @@ import {
   optionalWholeNumber,
   requiredText,
 } from '../../platform/http/fields.ts'
+import {penaltyChoices} from './penalty.ts'
 import {voteWays} from './vote.ts'
 
 export const resolutionSubject = 'Resolution'
@@ -26,6 +27,7 @@ export const voteForm = z
     against: optionalWholeNumber(0, 200),
     casting: optionalChoice(['for', 'against']),
     text: optionalText(20_000),
+    penalty: optionalChoice(penaltyChoices),
     version,
   })
   .loose()

@@ -2,7 +2,7 @@
 import type {Parts, Task, Tile} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Caller} from '../../platform/work.ts'
-import {complaintsAddress, docketAddress} from '../docket/docket.ts'
+import {complaintsAddress, docketAddress, newStepAddress} from '../docket/docket.ts'
 import type {UnderWay} from './clock.store.ts'
 import {type Clock, clockState, clocksAddress, isOpen} from './clock.ts'
 import {type Watched, watchedBy} from './ticking.ts'
@@ -29,7 +29,8 @@ const isHis = ({keep, investigator}: UnderWay, {whose}: Clock) => (whose === 'co
 
 export async function clockTasks(parts: Parts, caller: Caller): Promise<Task[]> {
   const today = parts.clock.today()
-  const tasks = (await watched(parts, caller)).flatMap(({docket, clocks}): Task[] => {
+  const dockets = await watched(parts, caller)
+  const tasks = dockets.flatMap(({docket, clocks}): Task[] => {
     const about = {key: 'deadline.about', values: {reference: docket.reference}}
     const href = docketAddress(docket.id)
     const own = clocks.filter(({clock}) => isOwed(clock, today) && isHis(docket, clock))
@@ -42,8 +43,17 @@ export async function clockTasks(parts: Parts, caller: Caller): Promise<Task[]> 
   const dated = tasks
     .filter(({dueOn}) => dueOn !== null)
     .sort((one, other) => (`${one.dueOn}` < `${other.dueOn}` ? -1 : 1))
-  return [...dated.slice(0, mostTasks), ...tasks.filter(({dueOn}) => dueOn === null).slice(0, mostTasks)]
+  const undated = [...dockets.flatMap(payerTasks), ...tasks.filter(({dueOn}) => dueOn === null)]
+  return [...dated.slice(0, mostTasks), ...undated.slice(0, mostTasks)]
 }
+
+const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
+  (docket.keep === 1 ? payerUntold : []).map((accusedId) => ({
+    label: {key: 'docket.step.payer-told'},
+    about: {key: 'deadline.about', values: {reference: docket.reference}},
+    href: newStepAddress(docket.id, 'payer-told', accusedId),
+    dueOn: null,
+  }))
 
 /** Only those that count something. */
 export async function clockTiles(parts: Parts, caller: Caller): Promise<Tile[]> {

@@ -10,6 +10,7 @@ import {docketAddress, newStepAddress} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {kindOf} from '../kinds.ts'
 import {lawOf} from '../law.ts'
+import {orderForPayer} from '../penalty/course.ts'
 import {whenOf} from '../step/step.actions.ts'
 import {docketsById, docketsUnderWay, type UnderWay} from './clock.store.ts'
 import {type Clock, clockKindOf} from './clock.ts'
@@ -31,7 +32,8 @@ export function wayOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): W
 
 /** `place`: of the accused, where there are several. */
 export type Ticking = {clock: Clock; way: Way | null; place: number | null}
-export type Watched = {docket: UnderWay; clocks: Ticking[]}
+/** `payerUntold`: the accused whose payer has still to be told of an order. */
+export type Watched = {docket: UnderWay; clocks: Ticking[]; payerUntold: string[]}
 
 export const clocksOnPage = (docketId: string): string => `${docketAddress(docketId)}#clocks`
 
@@ -39,7 +41,7 @@ export const clocksOnPage = (docketId: string): string => `${docketAddress(docke
 const daysAfterClosing = 30
 const docketsAtOnce = 5000
 
-type Kept = {today: Day; dockets: Map<string, {changes: number; clocks: Ticking[]}>}
+type Kept = {today: Day; dockets: Map<string, {changes: number} & Omit<Watched, 'docket'>>}
 
 /** By database. Only a docket that has changed is read anew; who may read it is asked every time. */
 const kept = new WeakMap<object, Kept>()
@@ -62,13 +64,17 @@ export async function watchedBy(parts: Parts, caller: Caller): Promise<Watched[]
         dockets.set(id, {
           changes: changes.get(id) ?? 0,
           clocks: tickingIn(dossier, clocksOf(dossier, law, today), today),
+          payerUntold: dossier.accused.filter((who) => orderForPayer({...dossier, who})).map((who) => who.id),
         })
         if (at % 100 === 99) await letOthersIn()
       }
     },
     docketsAtOnce,
   )
-  return rows.map((docket) => ({docket, clocks: dockets.get(docket.id)?.clocks ?? []}))
+  return rows.map((docket) => {
+    const {clocks = [], payerUntold = []} = dockets.get(docket.id) ?? {}
+    return {docket, clocks, payerUntold}
+  })
 }
 
 const tickingIn = (dossier: Dossier, clocks: Clock[], today: Day): Ticking[] =>

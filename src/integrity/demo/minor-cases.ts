@@ -40,6 +40,7 @@ const cut: Story = [
       words: 'นำรถยนต์ส่วนกลางไปใช้ในกิจส่วนตัวสองครั้งโดยไม่ได้รับอนุญาต เป็นการไม่ปฏิบัติตามระเบียบของทางราชการ',
     }),
     step('penalty-served', byHand),
+    step('payer-told', {to: 'คลังจังหวัดมุกดาหาร'}),
   ],
   [30, signed('reported-up', {to: 'ministry-subcommittee'})],
 ]

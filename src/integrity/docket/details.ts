@@ -1,4 +1,5 @@
 // Every kind of step, with what it holds beside its day, its letter and its words. Ids of steps end in `StepId`.
+import type {Penalty} from '../../committee/index.ts'
 import type {Day} from '../../platform/thai/day.ts'
 
 type Nothing = Record<string, never>
@@ -10,8 +11,7 @@ export type Service = 'hand' | 'refused' | 'post' | 'post-abroad'
 export type Subcommittee = 'province' | 'department' | 'ministry'
 export type Superior = 'ministry-subcommittee' | 'ocsc'
 
-export const penalties = ['ภาคทัณฑ์', 'ตัดเงินเดือน', 'ลดเงินเดือน', 'ปลดออก', 'ไล่ออก'] as const
-export type Penalty = (typeof penalties)[number]
+export {type Penalty, penalties} from '../../committee/index.ts'
 
 /** Somebody named by an order to find facts or to inquire. `key` stays his through later orders. */
 export type Member = {
@@ -162,9 +162,12 @@ export type Details = {
     replacesStepId: string | null
     orderId: string | null
     leniency?: 'slight' | 'mitigated'
+    /** Of a penalty that was lowered: the day of the first order, from which it counts. */
+    since?: Day
     effect?: Effect
   }
   'penalty-served': {way: Service; knownOn: Day}
+  'payer-told': {to: string}
   'penalty-cancelled': {penaltyStepId: string; orderId: string | null; effect?: Effect}
   'reported-up': {to: Superior}
   /** A change without a `penalty` cancels the one there is. */

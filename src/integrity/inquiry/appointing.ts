@@ -64,6 +64,7 @@ export const inquiryOrdered = stepKind({
     return next(!sittingOf(now) && !isInvestigating(now) && candidates.some(({needed}) => needed)) || 'possible'
   },
   letter: 'optional',
+  isOrder: true,
   own: ['words'],
   asks(at) {
     const candidates = candidatesOf(at)
@@ -147,6 +148,7 @@ export const membersChanged = stepKind({
     return committee ? next(!committee.fit) || 'possible' : false
   },
   letter: 'optional',
+  isOrder: true,
   words: 'required',
   own: ['words'],
   asks: (at) => compositionAsks(sitting(at).order.details.together !== undefined, sitting(at).members),

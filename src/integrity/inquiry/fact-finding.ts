@@ -30,6 +30,7 @@ export const factFindingOrdered = stepKind({
     return next(isOurs && (!finding || (finding.open && finding.members.length === 0))) || 'possible'
   },
   letter: 'optional',
+  isOrder: true,
   words: 'optional',
   own: ['words'],
   asks: () => ({

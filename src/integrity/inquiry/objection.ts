@@ -138,6 +138,7 @@ export const objectionDecided = stepKind({
   handed: true,
   when: (now) => next(openObjections(now).length > 0),
   letter: 'optional',
+  isOrder: true,
   words: 'required',
   own: ['words'],
   asks(at) {

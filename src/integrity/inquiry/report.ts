@@ -4,6 +4,7 @@ import {heading, text} from '../../platform/decision/index.ts'
 import {type Opinion, penalties} from '../docket/details.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {isGrave} from '../penalty/course.ts'
+import {sectionProblem} from '../penalty/offence.ts'
 import * as ask from '../step/ask.ts'
 import {longDay, thai} from '../step/paper.ts'
 import {type At, next, type Refuse, stepKind} from '../step/step.ts'
@@ -40,6 +41,8 @@ function opinionOn(at: At, who: AccusedTable, given: Record<string, unknown>, re
   }
   if (hearingOf({...at, who}).stage !== 'heard') say('guilt', 'notHeard')
   if (section === null) say('section', 'noSection')
+  const misfit = opinion.section && sectionProblem(opinion.section, guilt === 'serious')
+  if (misfit) refuse(`section${place}`, misfit.key, misfit.values)
   if (opinion.penalty !== null && isGrave(opinion.penalty) !== (guilt === 'serious'))
     say('penalty', `penaltyFor.${guilt}`)
   if (penalty === null && guilt === 'serious' && sitting(at).order.details.serious) say('penalty', 'penaltyFor.serious')

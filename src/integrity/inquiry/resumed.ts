@@ -23,6 +23,7 @@ export const inquiryResumed = stepKind({
   signed: true,
   when: (now) => possible(!sittingOf(now) && reportedOn(now).length > 0),
   letter: 'optional',
+  isOrder: true,
   words: 'required',
   own: ['words'],
   asks(at) {

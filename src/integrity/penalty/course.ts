@@ -1,4 +1,5 @@
 // Where one accused stands once his case is ripe: the decision, what others have ruled on it, and what is left to do.
+import type {Day} from '../../platform/thai/day.ts'
 import {awaitsDecision, isSerious, leftOn, needsResolution} from '../branch/basis.ts'
 import {type Penalty, penalties} from '../docket/details.ts'
 import {isEnd} from '../docket/docket.ts'
@@ -65,6 +66,24 @@ export function owedToRuling(whose: Whose): 'penalty-ordered' | 'penalty-cancell
   if (!ruling || isGone(whose) || isAfter(last(whose, 'penalty-ordered', 'closed'), ruling.step)) return null
   if (ruling.penalty !== null) return 'penalty-ordered'
   return penaltyOf(whose) ? 'penalty-cancelled' : ruling.anew ? 'anew' : null
+}
+
+/** The day of the first order, where a ruling lowers its penalty to this one. A heavier one never counts backwards. */
+export function loweredSince(whose: Whose, penalty: Penalty): Day | undefined {
+  const old = penaltyOf(whose)
+  const ruling = lastRuling(whose)?.step
+  if (!old || !ruling || (ruling.kind === 'appeal-decided' && ruling.details.outcome === 'increased')) return undefined
+  const isHeavier = penalties.indexOf(penalty) > penalties.indexOf(old.details.penalty)
+  return isHeavier ? undefined : (old.details.since ?? old.onDay)
+}
+
+/** The latest order, if it begins or ends a cut or a reduction and the payer has not been told. */
+export function orderForPayer(whose: Whose): Step | undefined {
+  // the order that carries out a ruling comes first
+  if (owedToRuling(whose)?.startsWith('penalty')) return undefined
+  const orders = ever(whose, 'penalty-ordered', 'penalty-cancelled').slice(-2)
+  const touchesPay = orders.some((step) => step.kind === 'penalty-ordered' && step.details.cutAMonth)
+  return touchesPay && isAfter(orders.at(-1), ever(whose, 'payer-told').at(-1)) ? orders.at(-1) : undefined
 }
 
 /** Whether the governor is to punish or discharge now, by himself or on a resolution. */

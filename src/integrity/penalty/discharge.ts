@@ -1,6 +1,7 @@
 // An end without a penalty: he is not guilty, or the penalty is remitted (งดโทษ).
 import {findingOf, isSerious, isUncharged, leftOn} from '../branch/basis.ts'
 import {isUndecided, last, stateOf} from '../docket/standing.ts'
+import {resolutionForSigner, resolutionProblems, resolvedPenalty} from '../resolution/resolved-penalty.ts'
 import * as ask from '../step/ask.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
 import {isRipe, isSpared, suspensionOf} from './course.ts'
@@ -24,7 +25,7 @@ function waysOf(now: Now): Way[] {
   if (isSerious(now)) return leftOn(now) !== null && !findingOf(now) ? ['lapsed'] : []
   const innocent: Way[] = resolved || findingOf(now) ? [] : ['no-guilt']
   if (isSpared(now)) return [...innocent, 'left']
-  return resolved?.penalty ? [] : [...innocent, 'pledge', 'warning']
+  return resolvedPenalty(now) ? [] : [...innocent, 'pledge', 'warning']
 }
 
 export const discharged = stepKind({
@@ -40,6 +41,7 @@ export const discharged = stepKind({
     return first === 'lapsed' ? possible(isUndecided(stateOf(now))) : next(first && isRipe(now))
   },
   letter: 'optional',
+  isOrder: true,
   words: 'required',
   own: ['words'],
   asks: async (at) => ({way: ask.one(ask.worded('penalty.discharge', waysOf(at))), ...(await filing.returnAsks(at))}),
@@ -52,6 +54,8 @@ export const discharged = stepKind({
   async problems(at, {details: {way, effect}, onDay}) {
     const isOvertaken = !waysOf(at).some((each) => each === way) || !effect !== !suspensionOf(at)
     if (isOvertaken) return [{field: '', message: {key: 'docket.problem.overtaken'}}]
+    const misread = resolutionProblems(at)
+    if (misread.length > 0) return misread
     const lastDay = way === 'lapsed' ? await lastDayAfterLeaving(at) : null
     if (lastDay !== null && onDay <= lastDay) return [filing.problemAt('way', 'notLapsed', {day: lastDay})]
     return effect ? filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)) : []
@@ -68,6 +72,7 @@ export const discharged = stepKind({
             : section
     return {
       form: 'order',
+      ...resolutionForSigner(at),
       title: way === 'no-guilt' || way === 'lapsed' ? 'ยุติเรื่องการดำเนินการทางวินัย' : 'งดโทษทางวินัย',
       opening: `ตามที่ได้ดำเนินการทางวินัยแก่ ${say.named(at)} นั้น ผลการพิจารณาปรากฏดังนี้`,
       blocks: say.paragraphs(words),

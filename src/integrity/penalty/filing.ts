@@ -20,6 +20,8 @@ import {penaltyOf, suspensionOf} from './course.ts'
 
 export type Order = Pick<Discipline, 'kind' | 'cut'> & {effect: Effect | undefined}
 
+export const firstOfMonth = (day: Day): Day => `${day.slice(0, 8)}01`
+
 const isAway = (now: Now): boolean => suspensionOf(now) !== undefined || penaltyOf(now)?.details.serious === true
 
 /** What becomes of him when nothing keeps him from work any more. */
@@ -39,7 +41,7 @@ function disciplineOf(now: Now, orderedOn: Day, {effect, ...order}: Order): Disc
   if (!officialId || !effect) return null
   const {becomes, from, positionNumber = null, salaryBy = 0} = effect
   const earlier = ever(now, 'suspended', 'penalty-ordered').flatMap(({details}) => details.orderId ?? [])
-  const effectiveOn = from === 'month' ? `${orderedOn.slice(0, 8)}01` : (from ?? orderedOn)
+  const effectiveOn = from === 'month' ? firstOfMonth(orderedOn) : (from ?? orderedOn)
   return {...order, officialId, orderedOn, effectiveOn, becomes, earlier, positionNumber, salaryBy}
 }
 
@@ -49,8 +51,8 @@ export async function planOf(at: At, orderedOn: Day, order: Order): Promise<Disc
   return discipline && planDiscipline(at.db, discipline)
 }
 
-/** His file today, as an order that changes nothing finds it. */
-export const fileOf = (at: At) => planOf(at, at.today, {kind: 'punish', effect: {becomes: null, from: null}})
+/** His file on a day, as an order that changes nothing finds it. */
+export const fileOf = (at: At, day = at.today) => planOf(at, day, {kind: 'punish', effect: {becomes: null, from: null}})
 
 /** The effect with what its paper will say of his return. */
 export async function withReturn(at: At, effect: Effect): Promise<Effect> {
@@ -59,10 +61,14 @@ export async function withReturn(at: At, effect: Effect): Promise<Effect> {
 }
 
 export const effectiveOnAsk = (label: string, day?: Day) =>
-  ask.optionalDay({label, help: 'penalty.effectiveOnHelp', first: day ? formatDay(day, 'th', 'numeric') : ''})
+  ask.optionalDay({
+    label,
+    help: `penalty.${day ? 'noGapHelp' : 'effectiveOnHelp'}`,
+    first: day ? formatDay(day, 'th', 'numeric') : '',
+  })
 
 /** A dismissal that is cancelled leaves no gap in his service, unless the order names a later day. */
-function dismissedOn(now: Now): Day | undefined {
+export function dismissedOn(now: Now): Day | undefined {
   const order = penaltyOf(now)
   return order?.details.serious ? (order.details.effect?.from ?? order.onDay) : undefined
 }
@@ -84,7 +90,9 @@ type Returned = {effectiveOn?: Day | null; positionNumber?: string | null}
 export function releaseOf(at: At, {effectiveOn = null, positionNumber = null}: Returned): Promise<Effect> {
   const [becomes, salaryBy] = [afterwards(at), reductionOf(at)]
   const ended = becomes === 'out' ? ever(at, 'accused-left', 'accused-died')[0]?.onDay : undefined
-  const since = salaryBy > 0 ? `${penaltyOf(at)?.onDay.slice(0, 8)}01` : null
+  const order = penaltyOf(at)
+  const reducedOn = order && salaryBy > 0 ? firstOfMonth(order.details.since ?? order.onDay) : null
+  const since = (becomes === 'back' ? dismissedOn(at) : null) ?? reducedOn
   const from = ended && ended >= (suspensionOf(at)?.onDay ?? '') ? ended : (effectiveOn ?? since)
   return withReturn(at, {becomes, from, positionNumber, salaryBy})
 }
@@ -124,7 +132,7 @@ export async function problemsOfEffect(at: At, onDay: Day, order: Order, becomes
   return (plan?.problems ?? []).map(({about, message}) => ({field: about === 'post' ? 'positionNumber' : '', message}))
 }
 
-type Entered = Order & Pick<Parameters<typeof orderDiscipline>[2], 'subject' | 'cites' | 'cancels' | 'note'>
+type Entered = Order & Pick<Parameters<typeof orderDiscipline>[2], 'subject' | 'cites' | 'cancels' | 'note' | 'notedOn'>
 
 /**
  * Enters a signed order in the register and gives its paper that number. For somebody who has no file here it only

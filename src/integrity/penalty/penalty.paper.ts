@@ -1,6 +1,7 @@
 // The order of a penalty. It is handed to the official, so it says only what the officer wrote for it.
 import {act, corruptionAct} from '../acts.ts'
 import {basisOf} from '../branch/basis.ts'
+import {resolutionForSigner} from '../resolution/resolved-penalty.ts'
 import type {At, Draft, StepPaper} from '../step/step.ts'
 import {lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
 import {citedAs, fromWords, returnWords} from './filing.ts'
@@ -31,24 +32,25 @@ export function moneyWords(at: At, isReplaced: boolean): string | null {
 }
 
 export async function penaltyPaper(at: At, {details, words}: Draft<'penalty-ordered'>): Promise<StepPaper> {
-  const {penalty, serious, effect, leniency} = details
+  const {penalty, serious, effect, leniency, since} = details
   const ruling = owedToRuling(at) ? lastRuling(at) : undefined
   const [old, suspension] = [penaltyOf(at), suspensionOf(at)]
   const wealth = basisOf(at) === 'nacc-unusual-wealth'
   const grounds = ruling ? [say.rulingWords(at, ruling)] : say.groundsWords(at)
   const cancels = old ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${citedAs(old)} และ` : ''
   // the day of a return does not move a reprimand or a cut (DP-26)
-  const from = penalty === 'ภาคทัณฑ์' ? null : penalty === 'ตัดเงินเดือน' ? 'month' : (effect?.from ?? null)
+  const from = penalty === 'ภาคทัณฑ์' ? (since ?? null) : penalty === 'ตัดเงินเดือน' ? 'month' : (effect?.from ?? null)
   const terms = say.termsOf(details)
   const ordered = [
     say.penaltyName(penalty),
     at.who?.name,
     terms && `ในอัตรา${terms}`,
     say.amountWords(details),
-    fromWords({from}),
+    since && details.cutAMonth !== null ? say.monthsWords(details, since) : fromWords({from}),
   ]
   return {
     form: 'order',
+    ...(!ruling && resolutionForSigner(at)),
     title: `${old ? 'เปลี่ยนแปลงโทษเป็น' : 'ลงโทษ'}${say.penaltyName(details.penalty)}`,
     opening: `ด้วย ${say.named(at)} ได้กระทำผิดวินัยในกรณีดังต่อไปนี้`,
     blocks: say.paragraphs(

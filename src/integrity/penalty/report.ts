@@ -15,6 +15,7 @@ import {
   isAfter,
   isGone,
   isGrave,
+  orderForPayer,
   owedToRuling,
   penaltyOf,
   reportOf,
@@ -121,7 +122,7 @@ export const closed = stepKind({
   kind: 'closed',
   when(now) {
     const owed = owedToRuling(now)
-    const isOpen = suspensionOf(now) || appealOf(now) || (penaltyOf(now) && !servingOf(now))
+    const isOpen = suspensionOf(now) || appealOf(now) || orderForPayer(now) || (penaltyOf(now) && !servingOf(now))
     if (!reportOf(now) || isOpen || (owed && owed !== 'anew') || isGone(now) || stateOf(now) === 'final') return false
     return !owed && (isAnswered(now) || last(now, 'appeal-decided')) ? 'next' : 'possible'
   },

@@ -1,6 +1,8 @@
 // What the papers of a decision say again and again.
 
 import {lines, type PaperBlock} from '../../platform/decision/index.ts'
+import {formatMonth} from '../../platform/thai/buddhist-date.ts'
+import {addMonths, type Day} from '../../platform/thai/day.ts'
 import {formatBaht} from '../../platform/thai/money.ts'
 import {act} from '../acts.ts'
 import {basisOf, findingOf} from '../branch/basis.ts'
@@ -33,6 +35,21 @@ export function amountWords({salary, cutAMonth, cutMonths}: Ordered): string | n
   return cutMonths === null
     ? `${monthly} คงได้รับเงินเดือน ${formatBaht(salary - cutAMonth)} บาท`
     : `${monthly} รวม ${formatBaht(cutAMonth * cutMonths)} บาท`
+}
+
+/** The first month of a cut or a reduction, and the last of a cut. */
+export function monthsWords({since, cutMonths}: Ordered, orderedOn: Day): string {
+  const first = since ?? orderedOn
+  const until = cutMonths === null ? '' : ` ถึงเดือน${formatMonth(addMonths(first, cutMonths - 1), 'th')}`
+  return `ตั้งแต่เดือน${formatMonth(first, 'th')}${until}`
+}
+
+/** For the note and the payer, once the order has its day. Null for a penalty that leaves the pay as it is. */
+export function payWords(details: Ordered, orderedOn: Day): string | null {
+  const {cutAMonth, cutMonths} = details
+  if (cutAMonth === null) return null
+  const total = cutMonths === null ? '' : ` รวม ${formatBaht(cutAMonth * cutMonths)} บาท`
+  return `เดือนละ ${formatBaht(cutAMonth)} บาท ${monthsWords(details, orderedOn)}${total}`
 }
 
 export const offenceWords = ({serious, section}: Pick<Ordered, 'serious' | 'section'>): string =>

@@ -1,10 +1,11 @@
 // What the อ.ก.พ. resolved about guilt and penalty, which the order must follow.
-import {type Opinion, type Penalty, penalties} from '../docket/details.ts'
+import type {Opinion, Penalty} from '../docket/details.ts'
 import {last, stateOf} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {longDay} from '../step/paper.ts'
 import {next, stepKind} from '../step/step.ts'
 import {carriedFor} from './resolution.ts'
+import {penaltiesResolved} from './resolved-penalty.ts'
 
 /** A minor offence may be remitted (s.96); a serious one never (s.97). */
 const fitting: Record<Opinion['guilt'], readonly (Penalty | null)[]> = {
@@ -38,14 +39,23 @@ export const resolved = stepKind({
       help: answer.words ?? '',
     }
     const answered = shown && ask.optionalOne([shown], {kind: 'radios', optional: false, first: shown.value})
+    const open = penaltiesResolved(at)
+    const guilts = (['serious', 'minor', 'none'] as const).filter((each) =>
+      fitting[each].some((one) => open.includes(one)),
+    )
+    const choices = open.flatMap((value) => (value ? {value, label: value} : []))
+    const isClear = open.length === 1 && choices.length === 1
     return {
       ...(answered && {answered: {...answered, say: () => null}}),
-      guilt: ask.one(ask.worded('verdict.guilt', ['serious', 'minor', 'none'])),
-      penalty: ask.optionalOne(penalties.map((value) => ({value, label: value}))),
+      guilt: ask.one(ask.worded('verdict.guilt', guilts), {first: guilts.length === 1 ? guilts : []}),
+      penalty: ask.optionalOne(choices, isClear ? {kind: 'radios', optional: false, first: open[0] ?? ''} : {}),
     }
   },
-  details(at, {guilt, penalty}, refuse) {
+  details(at, {guilt, penalty: chosen}, refuse) {
+    const open = penaltiesResolved(at)
+    const penalty = open.length === 1 ? (open[0] ?? null) : chosen
     if (!fitting[guilt].includes(penalty)) refuse('penalty', `verdict.problem.${guilt}`)
+    else if (!open.includes(penalty)) refuse('penalty', 'form.choiceRequired')
     const by = last(at, 'sent-to-committee')?.details.to ?? 'province'
     return {by, resolutionId: carriedFor(at)?.details.resolutionId ?? null, guilt, penalty}
   },

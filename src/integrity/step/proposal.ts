@@ -1,7 +1,8 @@
 // A step that needs a signature goes up as any other paper does.
-import type {Ended, PaperKind} from '../../platform/decision/index.ts'
+import {type Ended, heading, type PaperKind, text} from '../../platform/decision/index.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
 import {conflict, Refusal} from '../../platform/refusal.ts'
+import {freeOutsideNumber} from '../../platform/register/index.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Work} from '../../platform/work.ts'
 import {docketById, stepById, steps} from '../docket/docket.store.ts'
@@ -39,7 +40,10 @@ export const proposedStep: PaperKind = {
     const {form, to, title, office, blocks, closing, ...paper} = JSON.parse(step.paper) as KeptPaper
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
-    return {unitId, unitName: office, title: marked, amount: null, document: {opening, blocks, closing}}
+    const document = paper.forSigner
+      ? {opening: paper.forSigner, blocks: [heading('คำสั่งที่เสนอให้ลงนาม'), text(opening), ...blocks], closing}
+      : {opening, blocks, closing}
+    return {unitId, unitName: office, title: marked, amount: null, document}
   },
   secrecy: 'ลับ',
   printed: stepPaper,
@@ -54,6 +58,7 @@ async function ended(work: Work, id: string, {state, on, words, signature}: Ende
   await renewAbilities(work)
   if (state !== 'approved') {
     await steps.change(work, row, {state: 'returned', withdrawnReason: words}, 'step-returned', {unitId})
+    await freeOutsideNumber(work, stepSubject, id)
     await restand(work, docketId)
     return
   }

@@ -11,6 +11,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Said} from '../docket/dossier.ts'
 import {unnamedProblems} from '../inquiry/unnamed.ts'
 import * as ask from './ask.ts'
+import {orderNumberProblems} from './order-number.ts'
 import type {At, Draft, Refuse, Shared, StepKind} from './step.ts'
 
 const sharedNames = ['onDay', 'letter', 'words', 'files']
@@ -91,6 +92,7 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
   if (onDay < earliest && !kind.signed && !from) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
   if (kind.files === 'required' && uploads.length === 0 && !from) refuse('files', 'docket.problem.noFile')
   if (kind.handed) problems.push(...unnamedProblems(at, {words}, true))
+  if (kind.isOrder && letter) problems.push(...(await orderNumberProblems(at, letter)))
   if (!isReadable) throw invalid(problems)
   const draft = {kind: kind.kind, onDay, letter, words, details: await kind.details(at, given, refuse)} as Draft
   problems.push(...((await kind.problems?.(at, draft)) ?? []))

@@ -2,7 +2,7 @@ import {propose, withdrawReturned} from '../../platform/decision/index.ts'
 import {keepIssued} from '../../platform/documents/index.ts'
 import type {State, Upload} from '../../platform/http/context.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
-import {conflict, notFound} from '../../platform/refusal.ts'
+import {conflict, invalid, notFound} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Work} from '../../platform/work.ts'
 import {stepRowsOf, steps} from '../docket/docket.store.ts'
@@ -13,6 +13,7 @@ import {guard, isBarred} from '../docket/guard.ts'
 import {holdDocket, restand} from '../docket/held.ts'
 import {ever} from '../docket/standing.ts'
 import {kindOf} from '../kinds.ts'
+import {keepOrderNumber, orderNumberProblems} from './order-number.ts'
 import {stepPaper} from './paper.ts'
 import type {At, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
@@ -64,6 +65,7 @@ export async function takeStep(work: Work, parts: Parts, taken: Taken): Promise<
     atWork(work, parts, dossier, kind.whose?.(draft) ?? at.who?.id),
     step,
   )
+  if (kind.isOrder && draft.letter) await keepOrderNumber(work, at, id, draft.letter)
   if (kind.signed) await submit(work, parts, kind, id, at)
   else await follow(work, parts, after, id)
   return id
@@ -126,10 +128,15 @@ export async function withdrawStep(work: Work, parts: Parts, docketId: string, i
 
 /** A paper gets its number from the register of secret papers, often after it was signed. */
 export async function numberStep(work: Work, parts: Parts, docketId: string, id: string, letter: string) {
-  const {docket} = await holdDocket(work, docketId, 'keep')
+  const at = atWork(work, parts, await holdDocket(work, docketId, 'keep'))
   const row = await steps.locked(work, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
   if (row.letter !== null) throw conflict('docket.problem.numbered')
-  await steps.change(work, row, {letter}, 'step-numbered', {unitId: docket.unitId})
+  if (kindOf(row.kind)?.isOrder) {
+    const problems = await orderNumberProblems(at, letter)
+    if (problems.length > 0) throw invalid(problems)
+    await keepOrderNumber(work, at, id, letter)
+  }
+  await steps.change(work, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
   await keepIssued(work, parts, stepPaper, id, {on: work.today})
 }

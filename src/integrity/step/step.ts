@@ -29,6 +29,8 @@ export type StepPaper = PaperDocument & {
   refers?: string
   enclosed?: string
   signers?: string[][]
+  /** What those who sign read above it. It is no part of the paper that goes out. */
+  forSigner?: string
 }
 
 /** What the form has of the fields that many steps share. */
@@ -54,6 +56,8 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   /** The accused is handed its paper, so its `words` may name no witness. */
   handed?: true
   letter?: Need
+  /** Its paper is an order of the province, so a typed number must be free in the register. */
+  isOrder?: true
   words?: Need
   files?: Need
   own?: readonly ('onDay' | 'letter' | 'words' | 'files')[]

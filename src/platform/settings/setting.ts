@@ -89,6 +89,8 @@ export const knownSettings = {
   // no law sets it
   'integrity.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
   'integrity.tieMonths': {kind: 'number', default: 12, min: 1, max: 120},
+  // the sections on offences were not read, so the office lists them
+  'integrity.offenceSections': {kind: 'list', default: [] as string[], max: 120},
   // the notices of ป.ป.ช. that list the posts were not read
   'integrity.declaringPosts': {kind: 'list', default: ['บริหาร', 'อำนวยการ'], max: 120},
   // known from practice only (EC-03)

@@ -26,7 +26,9 @@ type Signed = Discipline & {
   /** The order that it cancels. */
   cancels?: string | null
   /** What the personnel file notes. */
-  note?: {penalty: string; penaltyTerms: string | null; penaltySection: string}
+  note?: {penalty: string; penaltyTerms: string | null; penaltyPay: string | null; penaltySection: string}
+  /** The day of the note, where the penalty counts from an earlier order. */
+  notedOn?: string
 }
 
 /**
@@ -56,7 +58,7 @@ export async function orderDiscipline(work: Work, parts: Pick<Parts, 'slices'>, 
   const cited = `คำสั่ง${issuer} ที่ ${written}`
   if (cancels !== null) await cancel(work, cancels, row, `ยกเลิกโดย${cited}`)
   if (note) {
-    const entry = {kind, validFrom: orderedOn, validTo: null, details: {...note, penaltyOrder: cited}}
+    const entry = {kind, validFrom: given.notedOn ?? orderedOn, validTo: null, details: {...note, penaltyOrder: cited}}
     await insertOrdered(work.db, [addedRow(work, line.id, {officialId: row.id, ...entry})])
     work.record({...entryEvent('recorded', {entryId: line.id, kind}, row.unitId), after: fieldsOfEntry(entry)})
   }

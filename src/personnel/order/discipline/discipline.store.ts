@@ -2,6 +2,7 @@
 import type {Reader} from '../../../platform/db/database.ts'
 import {newId} from '../../../platform/ids.ts'
 import {numberKey} from '../../../platform/thai/digits.ts'
+import {entriesOfKind} from '../../entry/entry.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService, suspended} from '../../official/official-status.ts'
@@ -90,6 +91,17 @@ async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, pl
   if (found.get(line.id)?.length)
     problems.push({about: 'post', message: {key: 'order.problem.postGone', values: {number: positionNumber}}})
   return problems
+}
+
+/** Who pays his salary, as his file says or else his post; null where neither does. */
+export async function payerOf(db: Reader, officialId: string, day: string): Promise<string | null> {
+  const entries = (await entriesOfKind(db, [officialId], 'belonging')).get(officialId)
+  const own = entries?.findLast(({validFrom}) => (validFrom ?? '') <= day)?.details.payer
+  const post = db
+    .selectFrom('position')
+    .innerJoin('official', 'official.positionId', 'position.id')
+    .select('position.payer')
+  return own ? String(own) : ((await post.where('official.id', '=', officialId).executeTakeFirst())?.payer ?? null)
 }
 
 /** Those of these officials in service whose file has an absence without cause, and no case about it. */

@@ -1,0 +1,44 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {
+  noPenalty,
+  penaltiesIn,
+  penaltyChoices,
+  penaltyProblems,
+  withPenalty,
+} from '../../src/committee/resolution/penalty.ts'
+import {sectionsIn} from '../../src/integrity/penalty/offence.ts'
+
+const runs = {seed: 2570, numRuns: 300}
+
+test('the words of a resolution name its penalty, or leave it open', (t) => {
+  const cases: Record<string, string[]> = {
+    'ให้ปลดนายสมชาย ใจดี ออกจากราชการ และไล่เบี้ยค่าเสียหายก่อนออกจากราชการ': ['ปลดออก'],
+    เป็นวินัยไม่ร้ายแรงให้ตัดเงินเดือน: ['ตัดเงินเดือน'],
+    'ไม่เห็นชอบให้ไล่ออก ให้ลงโทษปลดออก': ['ปลดออก'],
+    'เสนอไล่ออก แต่ที่ประชุมให้ยุติเรื่อง': ['ไล่ออก', noPenalty],
+    'ให้ลงโทษไล่ออก\nโทษตามมติ: ปลดออก': ['ไล่ออก', 'ปลดออก'],
+    เห็นชอบตามที่เสนอ: [],
+  }
+  for (const [text, named] of Object.entries(cases)) t.deepEqual(penaltiesIn(text), named, text)
+})
+
+test('a penalty that the secretary may choose is the one that is read from the stored words', (t) => {
+  const words = fc.array(fc.constantFrom(...penaltyChoices, 'ไม่', 'ให้', 'ปลด', 'ออก', 'โทษตามมติ: ', ' ', '\n'))
+  const property = fc.property(words, fc.constantFrom(...penaltyChoices), (pieces, chosen) => {
+    const text = pieces.join('')
+    return penaltyProblems(text, chosen).length > 0 || penaltiesIn(withPenalty(text, chosen)).join() === chosen
+  })
+  t.notThrows(() => fc.assert(property, runs))
+})
+
+test('sections are read however they are spaced and joined', (t) => {
+  t.deepEqual(sectionsIn('ม.๘๒(๒) และ (๓) วรรค 2 พ.ศ. 2551'), ['82 (2)', '82 (3)'])
+  const section = fc.tuple(fc.integer({min: 1, max: 139}), fc.integer({min: 1, max: 12}))
+  const [space, joint] = [fc.constantFrom('', ' '), fc.constantFrom(', ', ' และมาตรา ', ' ประกอบ ม.')]
+  const property = fc.property(fc.array(section), space, joint, (cited, gap, between) => {
+    const text = cited.map(([number, clause]) => `${number}${gap}(${clause})`).join(between)
+    return sectionsIn(text).join() === cited.map(([number, clause]) => `${number} (${clause})`).join()
+  })
+  t.notThrows(() => fc.assert(property, runs))
+})
