@@ -132,6 +132,7 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
     onProbationSince: null,
     probationEvaluations: 0,
     probationExtended: 0,
+    probationExtendedAgain: 0,
     absentSince: null,
     absenceExcused: null,
     disciplinaryCaseOpenedOn: null,

@@ -19,8 +19,10 @@ export const check: Command = {
         ...(rule ? {rule} : {}),
         full: full === true,
       })
+      const {outcomes, missed} = found
+      const counts = {...outcomes, breached: outcomes.breached - missed, missed}
       answer(values.json, found, () =>
-        Object.entries(found.outcomes).map(([outcome, count]) => `${words(`outcome.${outcome}`)}: ${count}`),
+        Object.entries(counts).map(([outcome, count]) => `${words(`outcome.${outcome}`)}: ${count}`),
       )
       if (!found.standing) tell(words('compliance.check.apart', {day: found.asOf}))
       return found.outcomes.breached > 0 ? 1 : 0

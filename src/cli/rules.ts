@@ -3,8 +3,15 @@ import {text} from 'node:stream/consumers'
 import {fileURLToPath} from 'node:url'
 import type {Message} from '../platform/refusal.ts'
 import {type Catalogue, loadCatalogue} from '../platform/rules/catalogue.ts'
-import type {Evaluation} from '../platform/rules/evaluation.ts'
-import {evalRule, evalRules, listRules, type RefusedEvaluation, testRules} from '../platform/rules/rules-command.ts'
+import {outcomeName} from '../platform/rules/missed.ts'
+import {
+  evalRule,
+  evalRules,
+  listRules,
+  type MadeEvaluation,
+  type RefusedEvaluation,
+  testRules,
+} from '../platform/rules/rules-command.ts'
 import {slices} from '../slices.ts'
 import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, words} from './command.ts'
 
@@ -73,10 +80,10 @@ async function evaluate(
   return status
 }
 
-const inWords = (one: Evaluation | RefusedEvaluation): string =>
+const inWords = (one: MadeEvaluation | RefusedEvaluation): string =>
   'error' in one
     ? `${one.rule}: ${one.error}`
-    : `${one.rule}: ${words(`outcome.${one.outcome}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`
+    : `${one.rule}: ${words(`outcome.${outcomeName(one.outcome, one.missed)}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`
 
 function read(file: string): string {
   try {

@@ -27,7 +27,7 @@ export type CheckOptions = {
 /**
  * `subjects` and `evaluations` count what there is after the check, so `outcomes` add up to `evaluations`. Of these,
  * `judged` were worked out anew; `changed` results were added, removed or altered. `standing`: whether these are the
- * current results, or those of a day kept apart.
+ * current results, or those of a day kept apart. `missed`: how many of the `breached` ones break no law.
  */
 export type CheckReport = {
   asOf: Day
@@ -35,6 +35,7 @@ export type CheckReport = {
   subjects: number
   evaluations: number
   outcomes: Record<Outcome, number>
+  missed: number
   judged: number
   changed: number
   ms: number
@@ -151,14 +152,15 @@ export async function step<T extends Stepped>(check: Check, act: (work: Work) =>
 }
 
 /** A summary of results: how many have each outcome, for how many records. */
-export type Counted = {outcomes: {outcome: Outcome; count: number}[]; subjects: number}
+export type Counted = {outcomes: {outcome: Outcome; missed: number | null; count: number}[]; subjects: number}
 
 export function reportOf({asOf, on, done}: Check, {outcomes: counted, subjects}: Counted): CheckReport {
   const counts = Object.fromEntries(outcomes.map((outcome) => [outcome, 0])) as Record<Outcome, number>
-  for (const {outcome, count} of counted) counts[outcome] = count
+  for (const {outcome, count} of counted) counts[outcome] += count
+  const missed = counted.find((each) => each.missed)?.count ?? 0
   const evaluations = Object.values(counts).reduce((sum, each) => sum + each, 0)
   const {judged, changed} = done
-  return {asOf, standing: on === null, subjects, evaluations, outcomes: counts, judged, changed, ms: 0}
+  return {asOf, standing: on === null, subjects, evaluations, outcomes: counts, missed, judged, changed, ms: 0}
 }
 
 /** Records the run in the trail, with its counts. */

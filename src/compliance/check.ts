@@ -38,7 +38,8 @@ async function openCheck(parts: Parts, options: CheckOptions): Promise<Check> {
   await inWork(parts, caller, ({db}) => openCheckState(db))
   const numbers = await officeParameters(parts.db)
   const calendar = await holidayCalendar(parts.db)
-  const periods = periodsByRule([...catalogue.rules.values()], numbers)
+  const rules = [...catalogue.rules.values()]
+  const periods = periodsByRule(rules, numbers)
   const before = await checkState(parts.db)
   const today = parts.clock.today()
   const asOf = options.asOf ?? today
@@ -53,7 +54,7 @@ async function openCheck(parts: Parts, options: CheckOptions): Promise<Check> {
     calendar,
     numbers,
     periods,
-    law: lawOf(periods, calendar),
+    law: lawOf(rules, periods, calendar),
     before,
     done: {records: 0, judged: 0, changed: 0},
   }

@@ -31,7 +31,7 @@ export async function writeDay(db: Writer, day: Day, {added, differing, gone}: D
 
 const rowOf = (
   day: Day,
-  {subject, subjectId, ruleId, unitId, label, outcome, digest}: Found,
+  {subject, subjectId, ruleId, unitId, label, outcome, missed, digest}: Found,
 ): RuleResultOfDayTable => ({
   id: newId(),
   day,
@@ -41,6 +41,7 @@ const rowOf = (
   unitId,
   label,
   outcome,
+  missed,
   digest,
 })
 
@@ -52,11 +53,11 @@ export const forgetOthers = (db: Writer, day: Day, rules: readonly string[]) =>
 export async function countsOfDay(db: Reader, day: Day, rule: string | null, without: string[]): Promise<Counted> {
   const outcomes = await db
     .selectFrom('ruleResultOfDay')
-    .select(['outcome', (select) => select.fn.countAll<number | string>().as('count')])
+    .select(['outcome', 'missed', (select) => select.fn.countAll<number | string>().as('count')])
     .where('day', '=', day)
     .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
     .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
-    .groupBy('outcome')
+    .groupBy(['outcome', 'missed'])
     .execute()
   const records = await db
     .selectFrom('ruleResultOfDay')
@@ -67,7 +68,7 @@ export async function countsOfDay(db: Reader, day: Day, rule: string | null, wit
     .groupBy('subject')
     .execute()
   return {
-    outcomes: outcomes.map(({outcome, count}) => ({outcome, count: Number(count)})),
+    outcomes: outcomes.map((row) => ({...row, count: Number(row.count)})),
     subjects: records.reduce((sum, {count}) => sum + Number(count), 0),
   }
 }

@@ -4,6 +4,7 @@ import type {DescribedList} from '../platform/api/programs.ts'
 import {day, href, id, maybeText, text} from '../platform/api/shapes.ts'
 import {authorities, outcomes, severities} from '../platform/rules/rule.ts'
 import {addresses} from './addresses.ts'
+import {missedAnswers} from './result-list.ts'
 
 const [outcome, severity] = [z.enum(outcomes), z.enum(severities)]
 
@@ -12,11 +13,15 @@ export const lists: Record<string, DescribedList> = {
     summary: 'Results of the checks, the most urgent first',
     query: {
       ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(authorities), unit: id},
+      missed: z.enum(missedAnswers).describe('Only, or none of, the results that are `missed`.'),
       rule: text.describe('As `rule.id` of an item.'),
       subject: text.describe('As `record.subject` of an item.'),
     },
     item: {
       ...{id, href, outcome, severity},
+      missed: z
+        .boolean()
+        .describe('The outcome is `breached`, but only by a practice or a number of the office’s own.'),
       rule: z.looseObject({id: text, title: text, href}),
       record: z.looseObject({subject: text, id: text, label: text, href: href.nullable()}),
       unit: z.looseObject({id, name: text}).nullable(),

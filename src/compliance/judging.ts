@@ -1,6 +1,8 @@
 import type {Catalogue} from '../platform/rules/catalogue.ts'
+import {evaluateByClosures} from '../platform/rules/evaluate.ts'
 import {evaluateMany, type SubjectEvaluation} from '../platform/rules/evaluate-many.ts'
-import type {OfficeParameter, Period} from '../platform/rules/periods.ts'
+import {isMissed} from '../platform/rules/missed.ts'
+import {type OfficeParameter, type Period, periodsOf, type Standing} from '../platform/rules/periods.ts'
 import type {Rule} from '../platform/rules/rule.ts'
 import type {JudgedRecord, JudgedSubject, Parts} from '../platform/slice.ts'
 import type {Day} from '../platform/thai/day.ts'
@@ -52,6 +54,15 @@ function findingsOf(
     const rule = catalogue.rules.get(evaluation.rule)
     if (!of || !rule) return []
     const again = of.standing && againOn(periods.get(rule.id) ?? [], of.standing, of.event)
-    return [{...foundOf(rule, of.record, evaluation, again), subject: subject.name}]
+    const missed = isMissed(rule, evaluation) || missesOwnNumber(rule, evaluation, of.standing)
+    return [{...foundOf(rule, of.record, evaluation, again, missed), subject: subject.name}]
   })
+}
+
+/** Whether a breach would be none by the shipped numbers, so that only a number that the office set is missed. */
+function missesOwnNumber(rule: Rule, {outcome, fingerprint}: SubjectEvaluation, standing: Standing | null): boolean {
+  if (outcome !== 'breached' || standing === null) return false
+  if (rule.versions.some((version) => version.fingerprint === fingerprint)) return false
+  const shipped = evaluateByClosures(rule, periodsOf(rule, []), standing)
+  return shipped.outcome !== 'breached' || isMissed(rule, shipped)
 }

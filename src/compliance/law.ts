@@ -8,12 +8,19 @@ import type {Calendar} from '../platform/thai/deadline.ts'
 export const periodsByRule = (rules: readonly Rule[], numbers: readonly OfficeParameter[]): Map<string, Period[]> =>
   new Map(rules.map((rule) => [rule.id, periodsOf(rule, numbers)]))
 
-/** A fingerprint for each rule of everything its results depend on besides the facts: its periods and the holidays. */
-export function lawOf(periods: ReadonlyMap<string, readonly Period[]>, calendar: Calendar): Record<string, string> {
+/**
+ * A fingerprint for each rule of everything its results depend on besides the facts: its periods, the holidays, and what
+ * tells a missed result from a breach.
+ */
+export function lawOf(
+  rules: readonly Rule[],
+  periods: ReadonlyMap<string, readonly Period[]>,
+  calendar: Calendar,
+): Record<string, string> {
   const holidays = holidaysOf(calendar)
-  const law = [...periods].map(([rule, each]) => {
-    const dated = each.map(({from, to, fingerprint}) => ({from, to, fingerprint}))
-    return [rule, fingerprintOf({dated, holidays})]
+  const law = rules.map(({id, severity, citation, sentences}) => {
+    const dated = periods.get(id)?.map(({from, to, fingerprint}) => ({from, to, fingerprint}))
+    return [id, fingerprintOf({dated, holidays, severity, certainty: citation.certainty, breached: sentences.breached})]
   })
   return Object.fromEntries(law)
 }

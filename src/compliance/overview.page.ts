@@ -5,8 +5,8 @@ import {doubtOf, lineOf, type Reading} from './reading.ts'
 import {byUrgency, pressing} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {addressOf, authorityOf} from './result-list.ts'
-import {outcomeCounts} from './rule.page.ts'
+import {addressOf, authorityOf, filterOf} from './result-list.ts'
+import {outcomeCounts, outcomeHeads} from './rule.page.ts'
 
 /** How far ahead the page looks. */
 export const daysAhead = 30
@@ -24,8 +24,9 @@ type Read = {
   year: number
 }
 
-const tones: Record<Outcome, string> = {
+const tones: Record<Outcome | 'missed', string> = {
   breached: 'danger',
+  missed: 'attention',
   undecided: 'neutral',
   due: 'attention',
   met: 'good',
@@ -39,7 +40,6 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
   const totals = outcomeCounts(counts, reading, [])
   const rules = rulesOf(reading, counts)
   const pressed = mostPressed(rules)
-  const named = (some: readonly Outcome[]) => some.map((outcome) => ({outcome, label: t(`outcome.${outcome}`)}))
   return {
     title,
     crumbs: [{label: title, href: null}],
@@ -48,8 +48,8 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
     checkedAt: state.checkedAt,
     totals,
     tiles: tilesOf(totals),
-    outcomes: named(byUrgency),
-    pressingOutcomes: named(pressing),
+    outcomes: outcomeHeads(byUrgency, reading),
+    pressingOutcomes: outcomeHeads(pressing, reading),
     severities: severitiesOf(reading, counts),
     authorities: authoritiesOf(reading, counts),
     rules,
@@ -61,7 +61,7 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
         : {tone: 'good', title: t('compliance.overview.calm'), text: t('compliance.overview.calmWhy'), items: []},
     units: unitsOf(reading, counts, units),
     breaches: breaches.map((row) => lineOf(reading, row)),
-    breachesHref: addressOf(addresses.results, [['outcome', 'breached']]),
+    breachesHref: addressOf(addresses.results, filterOf('breached')),
     coming: coming
       .map((row) => lineOf(reading, row))
       .flatMap((line) => {
@@ -85,13 +85,14 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
 /** A tile for each outcome that concerns anybody. */
 export const tilesOf = (totals: ReturnType<typeof outcomeCounts>) =>
   totals
-    .filter(({outcome}) => outcome !== 'not-applicable')
-    .map(({outcome, label, count, href}) => ({
+    .flatMap(({columns}) => columns)
+    .filter(({name, count}) => name !== 'not-applicable' && (name !== 'missed' || count > 0))
+    .map(({name, label, count, href}) => ({
       label,
       value: new Intl.NumberFormat('en').format(count),
       note: null,
       href,
-      tone: count > 0 ? tones[outcome] : 'neutral',
+      tone: count > 0 ? tones[name] : 'neutral',
     }))
 
 function sentenceOf({asOf, checkedAt}: CheckState, counts: readonly ResultCount[], {t}: Reading): string {
@@ -162,9 +163,10 @@ function unitsOf(reading: Reading, counts: readonly ResultCount[], units: Readon
   return mostPressed(rows)
 }
 
-/** Only rows where something has to be done, with these counts alone: most breaches first, then undecided, then due. */
+/** Only rows where something has to be done, with these counts alone: most breaches first, then missed, undecided, due. */
 function mostPressed<Row extends {counts: ReturnType<typeof outcomeCounts>}>(rows: readonly Row[]): Row[] {
-  const weight = ({counts}: Row) => counts.reduce((sum, {count}) => sum * 10_000 + count, 0)
+  const weight = ({counts}: Row) =>
+    counts.flatMap(({columns}) => columns).reduce((sum, {count}) => sum * 10_000 + count, 0)
   return rows
     .map((row) => ({...row, counts: row.counts.filter(({outcome}) => pressing.includes(outcome))}))
     .filter((row) => weight(row) > 0)

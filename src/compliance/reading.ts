@@ -1,6 +1,7 @@
 import type {Ability} from '../platform/access/ability.ts'
 import {type Lang, type Translate, translator} from '../platform/messages/index.ts'
 import type {Catalogue} from '../platform/rules/catalogue.ts'
+import {outcomeName} from '../platform/rules/missed.ts'
 import {isUnsure, type Rule} from '../platform/rules/rule.ts'
 import {sentenceOf} from '../platform/rules/sentence.ts'
 import type {JudgedSubject, Parts, RecordKind} from '../platform/slice.ts'
@@ -46,6 +47,13 @@ export function seesValues({ability, judged, records}: Reading, rule: Rule, row:
   return field === undefined || shownFacts(rule).every(field)
 }
 
+/** A stored outcome with the name under which pages show it. */
+export const outcomeOf = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed'>) => ({
+  outcome,
+  missed: missed === 1,
+  outcomeName: outcomeName(outcome, missed),
+})
+
 export type Line = ReturnType<typeof lineOf>
 
 /** One result as lists show it. */
@@ -58,7 +66,7 @@ export function lineOf(reading: Reading, row: ResultRow) {
   return {
     id: row.id,
     href: addresses.result(row.id),
-    outcome: row.outcome,
+    ...outcomeOf(row),
     severity: rule.severity,
     rule: {id: rule.id, title: rule.title[lang], href: addresses.rule(rule.id)},
     record: {
@@ -69,7 +77,7 @@ export function lineOf(reading: Reading, row: ResultRow) {
     },
     unit: row.unitId && row.unitName ? {id: row.unitId, name: row.unitName} : null,
     sentence: sees ? sentenceOf(rule, evaluationOf(row), lang) : null,
-    doubt: doubtOf(rule, t),
+    doubt: doubtOf(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
     since: row.since,
     dueOn: sees ? row.dueOn : null,
     nextOn: sees ? row.nextOn : null,

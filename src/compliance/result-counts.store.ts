@@ -8,7 +8,14 @@ import type {Asked} from './result-list.store.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 /** The number of results of one rule in one unit with one outcome, among those a reader may know of. */
-export type ResultCount = {subject: string; ruleId: string; unitId: string | null; outcome: Outcome; count: number}
+export type ResultCount = {
+  subject: string
+  ruleId: string
+  unitId: string | null
+  outcome: Outcome
+  missed: number | null
+  count: number
+}
 
 /** Every check counts its turns and every changed record leaves a mark. While both are the same, the counts are too. */
 const stampOf = (db: Reader) =>
@@ -47,7 +54,14 @@ export const knownCounts = (
   keptWhileUnchanged(db, ability, `counts ${among}`, async () => {
     const rows = await db
       .selectFrom('ruleResult')
-      .select(['subject', 'ruleId', 'unitId', 'outcome', (select) => select.fn.countAll<number | string>().as('count')])
+      .select([
+        'subject',
+        'ruleId',
+        'unitId',
+        'outcome',
+        'missed',
+        (select) => select.fn.countAll<number | string>().as('count'),
+      ])
       .$if(among.length < byUrgency.length, (query) =>
         // an index has the urgent results together, and most are not urgent
         query.where(
@@ -57,7 +71,7 @@ export const knownCounts = (
         ),
       )
       .where(visibleResults(db, parts, ability))
-      .groupBy(['subject', 'ruleId', 'unitId', 'outcome'])
+      .groupBy(['subject', 'ruleId', 'unitId', 'outcome', 'missed'])
       .execute()
     return rows.map((row) => ({...row, count: Number(row.count)}))
   })
@@ -65,10 +79,11 @@ export const knownCounts = (
 /** How many of these a filter lets through; counts do not cover a search. */
 export const countOf = (
   counts: readonly ResultCount[],
-  {outcome, rules: among, unit, subject}: Omit<Asked, 'text'>,
+  {outcome, missed, rules: among, unit, subject}: Omit<Asked, 'text'>,
 ): number =>
   counts
     .filter((each) => outcome === undefined || each.outcome === outcome)
+    .filter((each) => missed === undefined || Boolean(each.missed) === (missed === 'yes'))
     .filter((each) => among === undefined || among.includes(each.ruleId))
     .filter((each) => unit === undefined || each.unitId === unit)
     .filter((each) => subject === undefined || each.subject === subject)

@@ -1,10 +1,20 @@
 import type {FormModel} from '../platform/http/form.ts'
 import {formModel} from '../platform/http/form.ts'
+import {outcomeName} from '../platform/rules/missed.ts'
 import {outcomes, severities} from '../platform/rules/rule.ts'
 import {addresses} from './addresses.ts'
 import {lineOf, type Reading} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {addressOf, authorityOf, cursorOf, type Filter, fieldsOf, mostCounted, pageSize} from './result-list.ts'
+import {
+  addressOf,
+  authorityOf,
+  cursorOf,
+  type Filter,
+  fieldsOf,
+  missedAnswers,
+  mostCounted,
+  pageSize,
+} from './result-list.ts'
 
 type Read = {
   /** One row more than a page shows, when there are more. */
@@ -51,8 +61,14 @@ export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, u
   }
 }
 
+/** The filter `breached` alone lets through breaches and what is missed, so it is called by both names. */
+function outcomeWords({outcome, missed}: Filter, t: Reading['t']): string | null {
+  if (outcome === 'breached' && missed === undefined) return t('compliance.result.list.breachedOrMissed')
+  return outcome ? t(`outcome.${outcomeName(outcome, missed === 'yes')}`) : null
+}
+
 function sentenceOf({catalogue, lang, t}: Reading, filter: Filter, total: number | null, unitName: string | null) {
-  const what = filter.outcome ? t(`outcome.${filter.outcome}`) : t('compliance.result.list.every')
+  const what = outcomeWords(filter, t) ?? t('compliance.result.list.every')
   const count =
     total === null
       ? t('compliance.result.list.moreThan', {count: mostCounted})
@@ -75,7 +91,8 @@ function sentenceOf({catalogue, lang, t}: Reading, filter: Filter, total: number
 function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
   const {catalogue, lang, t} = reading
   const words: Partial<Record<keyof Filter, string>> = {
-    ...(filter.outcome ? {outcome: t(`outcome.${filter.outcome}`)} : {}),
+    ...(filter.outcome ? {outcome: outcomeWords(filter, t) ?? ''} : {}),
+    ...(filter.missed ? {missed: t(`compliance.missed.${filter.missed}`)} : {}),
     ...(filter.rule ? {rule: catalogue.rules.get(filter.rule)?.title[lang] ?? filter.rule} : {}),
     ...(filter.authority ? {authority: t(`compliance.authority.${filter.authority}`)} : {}),
     ...(filter.severity
@@ -104,7 +121,12 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
         select(
           'outcome',
           'compliance.outcome',
-          outcomes.map((value) => ({value, label: t(`outcome.${value}`)})),
+          outcomes.map((value) => ({value, label: outcomeWords({outcome: value}, t) ?? ''})),
+        ),
+        select(
+          'missed',
+          'compliance.missed.label',
+          missedAnswers.map((value) => ({value, label: t(`compliance.missed.${value}`)})),
         ),
         select('rule', 'compliance.rule.one', rules),
         select(

@@ -12,6 +12,8 @@ import type {RuleResultTable} from './tables.ts'
 /** Which results are wanted. Empty: all the reader may know of. With an empty list of rules: none. */
 export type Asked = {
   outcome?: Outcome
+  /** `yes`: only results that are missed without breaking a law. `no`: all others. */
+  missed?: 'yes' | 'no'
   rules?: readonly string[]
   unit?: string
   subject?: string
@@ -95,15 +97,21 @@ const after = ({urgency, since, id}: Place) => sql<SqlBool>`(${sql.ref('ruleResu
   or (${sql.ref('ruleResult.since')} = ${since} and ${sql.ref('ruleResult.id')} > ${id}))))`
 
 /** One index holds the outcome itself, the other its urgency. */
-const asked = ({outcome, rules, unit, subject, text}: Asked, by: 'outcome' | 'urgency'): Expression<SqlBool>[] => [
+const asked = (
+  {outcome, missed, rules, unit, subject, text}: Asked,
+  by: 'outcome' | 'urgency',
+): Expression<SqlBool>[] => [
   ...(by === 'outcome'
     ? equal('ruleResult.outcome', outcome)
     : equal('ruleResult.urgency', outcome && byUrgency.indexOf(outcome))),
+  ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : notMissed] : []),
   ...(rules ? [amongRules(rules)] : []),
   ...equal('ruleResult.unitId', unit),
   ...equal('ruleResult.subject', subject),
   ...(text ? [matches(sql.ref('ruleResult.label'), text)] : []),
 ]
+
+export const notMissed = sql<SqlBool>`rule_result.missed is null`
 
 const equal = (column: string, value: string | number | undefined) =>
   value === undefined ? [] : [sql<SqlBool>`${sql.ref(column)} = ${value}`]

@@ -1,6 +1,6 @@
 import {idPattern} from '../platform/ids.ts'
 import type {Catalogue} from '../platform/rules/catalogue.ts'
-import {authorities, outcomes, type Rule, type Severity, severities} from '../platform/rules/rule.ts'
+import {authorities, type Outcome, outcomes, type Rule, type Severity, severities} from '../platform/rules/rule.ts'
 import type {Asked, Place} from './result-list.store.ts'
 
 export const pageSize = 50
@@ -11,6 +11,8 @@ export const mostCounted = 1000
 /** The filters of the list. Authority and severity belong to the rules, and stand for all rules that have them. */
 export type Filter = Omit<Asked, 'rules'> & {rule?: string; authority?: string; severity?: Severity}
 
+export const missedAnswers = ['yes', 'no'] as const
+
 export type Query = Record<string, string | string[] | undefined>
 
 const single = (value: string | string[] | undefined): string =>
@@ -19,6 +21,7 @@ const single = (value: string | string[] | undefined): string =>
 /** Reads the filter from an address and leaves out impossible values. */
 export function readFilter(query: Query, {rules, subjects}: Catalogue): Filter {
   const outcome = outcomes.find((name) => name === single(query.outcome))
+  const missed = missedAnswers.find((name) => name === single(query.missed))
   const rule = single(query.rule)
   const authority = authorities.find((name) => name === single(query.authority))
   const severity = severities.find((name) => name === single(query.severity))
@@ -27,6 +30,7 @@ export function readFilter(query: Query, {rules, subjects}: Catalogue): Filter {
   const text = single(query.q)
   return {
     ...(outcome ? {outcome} : {}),
+    ...(missed ? {missed} : {}),
     ...(rules.has(rule) ? {rule} : {}),
     ...(authority ? {authority} : {}),
     ...(severity ? {severity} : {}),
@@ -52,6 +56,7 @@ export function askedBy({rule, authority, severity, ...asked}: Filter, {rules}: 
 const namesInAddress: Record<keyof Filter, string> = {
   text: 'q',
   outcome: 'outcome',
+  missed: 'missed',
   rule: 'rule',
   authority: 'authority',
   severity: 'severity',
@@ -65,6 +70,15 @@ export const fieldsOf = (filter: Filter, without?: keyof Filter): [string, strin
     const value = filter[key]
     return value === undefined || key === without ? [] : [[namesInAddress[key], value]]
   })
+
+/** The fields of an address that lists the results shown under this name. */
+export function filterOf(name: Outcome | 'missed'): [string, string][] {
+  if (name !== 'breached' && name !== 'missed') return [['outcome', name]]
+  return [
+    ['outcome', 'breached'],
+    ['missed', name === 'missed' ? 'yes' : 'no'],
+  ]
+}
 
 export const addressOf = (path: string, fields: [string, string][]): string =>
   fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`

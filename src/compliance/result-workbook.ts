@@ -32,7 +32,7 @@ function cellsOf(reading: Reading, row: ResultRow): WrittenCell[] {
   return [
     line.record.label,
     line.unit?.name ?? null,
-    t(`outcome.${line.outcome}`),
+    t(`outcome.${line.outcomeName}`),
     line.rule.title,
     t(`rules.severity.${line.severity}`),
     line.sentence,

@@ -5,7 +5,7 @@ import {isUnsure, type Rule, type Version} from '../platform/rules/rule.ts'
 import {inWords} from '../platform/rules/sentence.ts'
 import {type Fact, factOf} from '../platform/rules/subject.ts'
 import {addresses} from './addresses.ts'
-import {evaluationOf, lineOf, type Reading, seesValues} from './reading.ts'
+import {evaluationOf, lineOf, outcomeOf, type Reading, seesValues} from './reading.ts'
 import {pressing} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import type {RuleResultPastTable} from './tables.ts'
@@ -37,7 +37,7 @@ export function resultPage(reading: Reading, row: ResultRow, past: readonly Rule
     ...(asksForDeed ? mendOf(reading, rule, row) : {mend: null, ask: null}),
     history: past.map((each) => ({
       id: each.id,
-      outcome: each.outcome,
+      ...outcomeOf(each),
       since: each.since,
       endedOn: each.endedOn,
       law: evaluation ? lawOf(rule, evaluationOf({...each, asOf: each.endedOn}), reading) : null,

@@ -76,6 +76,7 @@ const rowOf = (id: string, found: Found, {since, asOf, judgedAt}: Standing): Rul
   label: found.label,
   urgency: found.urgency,
   outcome: found.outcome,
+  missed: found.missed,
   since,
   versionFrom: found.versionFrom,
   fingerprint: found.fingerprint,
@@ -98,9 +99,9 @@ async function resultsById(db: Reader, ids: string[]): Promise<RuleResultTable[]
 
 /** A result that is no longer current. `became` is the outcome after it, null when the record is no longer judged. */
 function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): RuleResultPastTable {
-  const {subject, subjectId, ruleId, unitId, label, outcome, since, versionFrom, fingerprint} = row
+  const {subject, subjectId, ruleId, unitId, label, outcome, missed, since, versionFrom, fingerprint} = row
   const {dueOn, nextOn, grounds, asOf: foundOn} = row
-  const judged = {outcome, since, versionFrom, fingerprint, dueOn, nextOn, grounds}
+  const judged = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, grounds}
   const kept = {subject, subjectId, ruleId, unitId, label, ...judged, asOf: foundOn}
   return {id: newId(), ...kept, became, endedOn: asOf, recordedAt: now}
 }
@@ -138,10 +139,10 @@ export async function resultsOfPair(db: Reader, {subject, ruleId}: {subject: str
 export async function standingCounts(db: Reader, rule: string | null, without: string[]) {
   const outcomes = await db
     .selectFrom('ruleResult')
-    .select(['outcome', (select) => select.fn.countAll<number | string>().as('count')])
+    .select(['outcome', 'missed', (select) => select.fn.countAll<number | string>().as('count')])
     .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
     .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
-    .groupBy('outcome')
+    .groupBy(['outcome', 'missed'])
     .execute()
   const records = await db
     .selectFrom('ruleResult')
@@ -151,7 +152,7 @@ export async function standingCounts(db: Reader, rule: string | null, without: s
     .groupBy('subject')
     .execute()
   return {
-    outcomes: outcomes.map(({outcome, count}) => ({outcome, count: Number(count)})),
+    outcomes: outcomes.map((row) => ({...row, count: Number(row.count)})),
     subjects: records.reduce((sum, {count}) => sum + Number(count), 0),
   }
 }

@@ -1,6 +1,7 @@
 import {hash} from 'node:crypto'
 import type {SubjectEvaluation} from '../platform/rules/evaluate-many.ts'
 import {nothingMissing} from '../platform/rules/judge.ts'
+import {outcomeName} from '../platform/rules/missed.ts'
 import type {Outcome, Rule} from '../platform/rules/rule.ts'
 import type {JudgedRecord} from '../platform/slice.ts'
 import type {Day} from '../platform/thai/day.ts'
@@ -17,7 +18,13 @@ export const pressing: readonly Outcome[] = ['breached', 'undecided', 'due']
 export type Found = Omit<RuleResultTable, 'id' | 'since' | 'asOf' | 'judgedAt'>
 
 /** Turns the evaluation of a record into what is stored; for `againOn` see `again-on.ts`. */
-export function foundOf(rule: Rule, record: JudgedRecord, evaluation: SubjectEvaluation, againOn: Day | null): Found {
+export function foundOf(
+  rule: Rule,
+  record: JudgedRecord,
+  evaluation: SubjectEvaluation,
+  againOn: Day | null,
+  missed: boolean,
+): Found {
   const found = {
     subject: rule.subject.name,
     subjectId: record.id,
@@ -25,6 +32,7 @@ export function foundOf(rule: Rule, record: JudgedRecord, evaluation: SubjectEva
     unitId: record.unitId,
     label: record.label.slice(0, 255).trimEnd(),
     outcome: evaluation.outcome,
+    missed: missed ? 1 : null,
     urgency: byUrgency.indexOf(evaluation.outcome),
     versionFrom: evaluation.version,
     fingerprint: evaluation.fingerprint,
@@ -41,6 +49,7 @@ const digestOf = ({
   unitId,
   label,
   outcome,
+  missed,
   versionFrom,
   fingerprint,
   dueOn,
@@ -50,7 +59,7 @@ const digestOf = ({
 }: Omit<Found, 'digest'>) =>
   hash(
     'sha1',
-    `${unitId}|${outcome}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${label}|${grounds}`,
+    `${unitId}|${outcomeName(outcome, missed)}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${label}|${grounds}`,
     'base64url',
   )
 

@@ -1,34 +1,61 @@
 import type {CasesResult} from '../platform/rules/cases.ts'
+import {evaluateByClosures} from '../platform/rules/evaluate.ts'
+import {isMissed, outcomeName} from '../platform/rules/missed.ts'
 import type {OfficeParameter} from '../platform/rules/periods.ts'
 import {periodsOf} from '../platform/rules/periods.ts'
-import {type Outcome, outcomes, type Rule, type Version} from '../platform/rules/rule.ts'
+import {type Outcome, outcomes, type Rule, type RuleCase, type Version} from '../platform/rules/rule.ts'
+import type {Facts} from '../platform/rules/subject.ts'
 import type {Day} from '../platform/thai/day.ts'
+import {shippedCalendar} from '../platform/thai/holidays.ts'
 import {addresses} from './addresses.ts'
+import {standingOf} from './again-on.ts'
 import {doubtOf, type Reading} from './reading.ts'
 import {citationOf, numberOf} from './result.page.ts'
 import {byUrgency} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
-import {addressOf, authorityOf} from './result-list.ts'
+import {addressOf, authorityOf, filterOf} from './result-list.ts'
 import {conditionInWords, referenceInWords} from './words.ts'
 
 /**
  * The results a reader may know of, counted by outcome, each with a link to its list; `fields` is null when there is no
- * list.
+ * list. Pages show `columns`, in which what is missed stands apart from breaches.
  */
 export function outcomeCounts(
-  counts: readonly Pick<ResultCount, 'outcome' | 'count'>[],
+  counts: readonly Pick<ResultCount, 'outcome' | 'missed' | 'count'>[],
   {t}: Reading,
   fields: [string, string][] | null,
 ) {
-  const sums = new Map<Outcome, number>()
-  for (const {outcome, count} of counts) sums.set(outcome, (sums.get(outcome) ?? 0) + count)
-  return byUrgency.map((outcome) => ({
-    outcome,
-    label: t(`outcome.${outcome}`),
-    count: sums.get(outcome) ?? 0,
-    href: fields && addressOf(addresses.results, [['outcome', outcome], ...fields]),
-  }))
+  const sums = new Map<string, number>()
+  for (const {outcome, missed, count} of counts) {
+    const name = outcomeName(outcome, missed)
+    sums.set(name, (sums.get(name) ?? 0) + count)
+  }
+  return byUrgency.map((outcome) => {
+    const columns = columnsOf(outcome, t).map(({name, label}) => ({
+      name,
+      label,
+      count: sums.get(name) ?? 0,
+      href: fields && addressOf(addresses.results, [...filterOf(name), ...fields]),
+    }))
+    return {
+      outcome,
+      label: t(`outcome.${outcome}`),
+      count: columns.reduce((sum, {count}) => sum + count, 0),
+      href: fields && addressOf(addresses.results, [['outcome', outcome], ...fields]),
+      columns,
+    }
+  })
 }
+
+const columnsOf = (outcome: Outcome, t: Reading['t']) =>
+  (outcome === 'breached' ? ([outcome, 'missed'] as const) : [outcome]).map((name) => ({
+    name,
+    label: t(`outcome.${name}`),
+  }))
+
+/** The heads of a table of counts. */
+export const outcomeHeads = (some: readonly Outcome[], {t}: Reading) =>
+  some.map((outcome) => ({outcome, label: t(`outcome.${outcome}`), columns: columnsOf(outcome, t)}))
 
 /** The law library: all rules with their sources and results, among the records this reader may know of. */
 export function rulesPage(reading: Reading, counts: readonly ResultCount[]) {
@@ -95,13 +122,14 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
     versions: rule.versions.toReversed().map((version) => versionOf(rule, version, numbers, today, reading)),
     cases: rule.cases.map((each) => {
       const failure = failed.get(each.name)
+      const expectedWords = t(`outcome.${outcomeName(each.expect, each.missed ?? isMissedCase(rule, each))}`)
       return {
         name: each.name,
         asOf: each.asOf,
         expected: each.expect,
         holds: failure === undefined,
-        actual: failure ? actualOf(failure.actual, reading) : t(`outcome.${each.expect}`),
-        expectedWords: t(`outcome.${each.expect}`),
+        actual: failure ? actualOf(failure.actual, reading) : expectedWords,
+        expectedWords,
       }
     }),
     casesSentence: t(cases.failed.length > 0 ? 'compliance.rule.casesFail' : 'compliance.rule.casesHold', {
@@ -112,9 +140,14 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
   }
 }
 
+function isMissedCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
+  const standing = standingOf(rule.subject, facts as Facts, asOf, shippedCalendar())
+  return standing !== null && isMissed(rule, evaluateByClosures(rule, periodsOf(rule, []), standing))
+}
+
 /** An outcome in words; a deadline that was found instead is shown as it is. */
 const actualOf = (actual: string | null, {t}: Reading): string => {
-  const outcome = outcomes.find((each) => each === actual)
+  const outcome = [...outcomes, 'missed'].find((each) => each === actual)
   return outcome ? t(`outcome.${outcome}`) : (actual ?? t('compliance.rule.couldNotRun'))
 }
 

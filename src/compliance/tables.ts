@@ -12,9 +12,13 @@ declare module '../platform/db/database.ts' {
   }
 }
 
-/** A result and the law it was judged by; `grounds` is JSON, see `grounds.ts`. */
+/**
+ * A result and the law it was judged by; `grounds` is JSON, see `grounds.ts`. `missed` is 1 when the outcome is
+ * `breached` but no law is broken, and otherwise null.
+ */
 type Judged = {
   outcome: Outcome
+  missed: number | null
   since: string
   versionFrom: string | null
   fingerprint: string | null
@@ -70,6 +74,7 @@ export type RuleResultOfDayTable = {
   unitId: string | null
   label: string
   outcome: Outcome
+  missed: number | null
   digest: string
 }
 

@@ -1,4 +1,5 @@
 import {called} from '../platform/called.ts'
+import {outcomeName} from '../platform/rules/missed.ts'
 import type {Rule} from '../platform/rules/rule.ts'
 import type {Day} from '../platform/thai/day.ts'
 import {fiscalYearEnd, fiscalYearStart} from '../platform/thai/fiscal-year.ts'
@@ -6,7 +7,7 @@ import {addresses} from './addresses.ts'
 import {tilesOf} from './overview.page.ts'
 import {doubtOf, type Reading} from './reading.ts'
 import {byUrgency} from './result.ts'
-import {outcomeCounts} from './rule.page.ts'
+import {outcomeCounts, outcomeHeads} from './rule.page.ts'
 import type {YearCount, YearRow} from './year.store.ts'
 import {neighboursOf, type Reach, type Year, yearsKnown} from './year.ts'
 
@@ -47,7 +48,7 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
     command: source === 'none' && to < reach.today ? `${called} check --as-of ${to}` : null,
     totals: stood,
     tiles: tilesOf(stood),
-    outcomes: byUrgency.map((outcome) => ({outcome, label: t(`outcome.${outcome}`)})),
+    outcomes: outcomeHeads(byUrgency, reading),
     rules,
     changes: source === 'standing' || source === 'kept' ? changesOf(reading, begun, mended) : null,
     breaches: told && !current ? breachesOf(reading, asOf, counts, breaches) : null,
@@ -127,7 +128,7 @@ function changesOf(reading: Reading, begun: Changes, mended: Changes) {
 /** The list of results shows only current ones, so breaches of a past day are listed here. */
 function breachesOf(reading: Reading, day: Day, counts: readonly YearCount[], rows: readonly YearRow[]) {
   const {t} = reading
-  const of = {counts: counts.filter(({outcome}) => outcome === 'breached'), rows}
+  const of = {counts: counts.filter(({outcome, missed}) => outcomeName(outcome, missed) === 'breached'), rows}
   return linesOf(reading, 'breaches', of, {
     title: t('compliance.year.breaches', {day}),
     none: t('compliance.year.noBreach'),

@@ -4,9 +4,10 @@ import type {Database, Reader} from '../platform/db/database.ts'
 import {byIndex} from '../platform/db/dialect.ts'
 import type {Outcome} from '../platform/rules/rule.ts'
 import type {Day} from '../platform/thai/day.ts'
+import {notMissed} from './result-list.store.ts'
 
 /** The number of results of a rule with an outcome. */
-export type YearCount = {ruleId: string; outcome: Outcome; count: number}
+export type YearCount = {ruleId: string; outcome: Outcome; missed: number | null; count: number}
 
 /**
  * A result within a year: `on` is the day on which it was found or ended; `resultId` is the current result, if there
@@ -44,7 +45,8 @@ const foundOn = (day: Day): Arm[] => [
   {from: sql`rule_result_of_day as rule_result`, where: [sql`rule_result.day = ${day}`]},
 ]
 
-const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached'`
+/** What is only missed is no breach. */
+const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and ${notMissed}`
 
 /** Breaches that began within a period: found in the row they started with, unless it lasted for no day. */
 const begunWithin = (db: Reader, from: Day, to: Day): Arm[] => {
@@ -85,9 +87,10 @@ const mendedWithin = (db: Reader, from: Day, to: Day): Arm[] => [
 async function count(db: Reader, visible: Expression<SqlBool>, arms: Arm[]): Promise<YearCount[]> {
   const counts: YearCount[] = []
   for (const {from, where} of arms) {
-    const query = sql<{ruleId: string; outcome: Outcome; count: number | string}>`
-      select rule_result.rule_id, rule_result.outcome, count(*) as count from ${from}
-      where ${sql.join([...where, visible], sql` and `)} group by rule_result.rule_id, rule_result.outcome`
+    const query = sql<Omit<YearCount, 'count'> & {count: number | string}>`
+      select rule_result.rule_id, rule_result.outcome, rule_result.missed, count(*) as count from ${from}
+      where ${sql.join([...where, visible], sql` and `)}
+      group by rule_result.rule_id, rule_result.outcome, rule_result.missed`
     const {rows} = await query.execute(db as Kysely<Database>)
     counts.push(...rows.map((row) => ({...row, count: Number(row.count)})))
   }

@@ -2,7 +2,7 @@
 import type {JudgedSubject} from '../platform/slice.ts'
 import {fiscalYearEnd, fiscalYearStart} from '../platform/thai/fiscal-year.ts'
 import {planAddress, planSubject, reportAddress, reportSubject} from './control.ts'
-import {toJudge} from './year.store.ts'
+import {firstReportDays, toJudge} from './year.store.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
@@ -44,17 +44,29 @@ export const judgedPlan: JudgedSubject = {
     facts: {
       plannedOn: day('วันที่อนุมัติแผน', 'day the plan was approved'),
       fiscalYearStartsOn: {...day('วันเริ่มปีงบประมาณ', 'first day of the fiscal year'), plan: true},
+      firstReportedOn: {...day('วันที่รายงานผลครั้งแรก', 'day of the first report'), absent: null},
       lastReportedOn: day('วันที่รายงานผลครั้งล่าสุด', 'day of the last report'),
     },
   },
   record: planSubject,
   keeper: 'control-secretary',
-  facts: async ({db}, which) =>
-    (await toJudge(db, 'riskPlan', which)).map(({id, unitId, fiscalYear, approvedOn, reportedOn}) => ({
+  async facts({db}, which) {
+    const plans = await toJudge(db, 'riskPlan', which)
+    const firstReports = await firstReportDays(
+      db,
+      plans.map(({id}) => id),
+    )
+    return plans.map(({id, unitId, fiscalYear, approvedOn, reportedOn}) => ({
       id,
       unitId,
       label: `แผนบริหารจัดการความเสี่ยง ปีงบประมาณ ${fiscalYear}`,
-      facts: {plannedOn: approvedOn, fiscalYearStartsOn: fiscalYearStart(fiscalYear), lastReportedOn: reportedOn},
-    })),
+      facts: {
+        plannedOn: approvedOn,
+        fiscalYearStartsOn: fiscalYearStart(fiscalYear),
+        firstReportedOn: firstReports.get(id) ?? reportedOn,
+        lastReportedOn: reportedOn,
+      },
+    }))
+  },
   mend: planAddress,
 }

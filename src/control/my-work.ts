@@ -59,13 +59,19 @@ async function ofReports(parts: Parts, {ability}: Caller): Promise<Task[]> {
     .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportAddress(id), lastDay(fiscalYear)))
 }
 
-async function ofPlans({db, clock}: Parts, {ability}: Caller): Promise<Task[]> {
+async function ofPlans(parts: Parts, {ability}: Caller): Promise<Task[]> {
+  const {db, clock} = parts
   if (!canSome(ability, 'keep', planSubject)) return []
   const found = await plans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
+  if (found.length === 0) return []
+  const law = await namedNumbers(parts, db, {
+    planDays: {rule: 'comptroller-general/risk-plan-yearly', name: 'planDays'},
+  })
   return found.flatMap((plan) => {
     const {id, state, fiscalYear, approvedOn, reportedOn} = plan
     const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planAddress(id), dueOn)]
-    if (state === 'draft') return about('plan', approvedOn ? null : fiscalYearStart(fiscalYear))
+    const start = fiscalYearStart(fiscalYear)
+    if (state === 'draft') return about('plan', approvedOn ? null : addDays(start, law('planDays', start)))
     return reportedOn || !hasBegun(plan, clock.today()) ? [] : about('results', fiscalYearEnd(fiscalYear))
   })
 }

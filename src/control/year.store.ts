@@ -1,6 +1,7 @@
 // The report and the plan by their year, and for the rules.
 import type {Reader} from '../platform/db/database.ts'
 import type {JudgedSubject} from '../platform/slice.ts'
+import {matters, planSubject} from './control.ts'
 import type {PlanTable, ReportTable} from './tables.ts'
 
 type Yearly = {controlReport: ReportTable; riskPlan: PlanTable}
@@ -22,4 +23,18 @@ export async function toJudge<T extends keyof Yearly>(
   const some =
     'ids' in which ? all.where('id', 'in', which.ids) : all.where('id', '>', which.after ?? '').limit(which.limit)
   return (await some.execute()) as Yearly[T][]
+}
+
+/** The day on which the governor first saw a report on each plan. The plan itself keeps only the last such day. */
+export async function firstReportDays(db: Reader, planIds: readonly string[]): Promise<Map<string, string | null>> {
+  const rows = await db
+    .selectFrom('decision')
+    .select(({fn}) => ['subjectId', fn.min<string | null>('closedOn').as('day')])
+    .where('subject', '=', planSubject)
+    .where('subjectId', 'in', ['', ...planIds])
+    .where('matter', '=', matters.results)
+    .where('state', 'in', ['approved', 'noted'])
+    .groupBy('subjectId')
+    .execute()
+  return new Map(rows.map(({subjectId, day}) => [subjectId, day]))
 }

@@ -29,7 +29,7 @@ const written = (today: Day): Written[] => [
   {
     nationalId: '9490213831953',
     reason: 'บันทึกการทดลองปฏิบัติหน้าที่ราชการ ขยายเวลาแล้ว',
-    fields: {onProbationSince: addMonths(today, -8), probationEvaluations: '1', probationExtended: 'yes'},
+    fields: {onProbationSince: addMonths(today, -8), probationEvaluations: '2', probationExtended: 'yes'},
   },
   {
     nationalId: '9490618051082',

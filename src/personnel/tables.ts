@@ -82,6 +82,7 @@ export type OfficialTable = {
   onProbationSince: string | null
   probationEvaluations: number
   probationExtended: number
+  probationExtendedAgain: number
   absentSince: string | null
   absenceExcused: number | null
   disciplinaryCaseOpenedOn: string | null
@@ -99,6 +100,7 @@ export type CircumstancePastTable = Pick<
   | 'onProbationSince'
   | 'probationEvaluations'
   | 'probationExtended'
+  | 'probationExtendedAgain'
   | 'absentSince'
   | 'absenceExcused'
   | 'disciplinaryCaseOpenedOn'

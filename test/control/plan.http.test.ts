@@ -12,6 +12,11 @@ const result = {progress: 'done', progressWords: 'หมุนเวียนแ
 test('a risk plan is approved, reported on and revised, and only what the governor saw is published', async (t) => {
   const {secretary, auditor, send, decide, live, parts} = await controlOffice(t, await auditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
+  t.regex(
+    (await secretary.client.get('/')).text,
+    /30 ธ\.ค\. 2569|30 ธันวาคม/,
+    'the day of the plan is the office’s setting',
+  )
   t.is((await fill(secretary, `${plan}/proposal`)).status, 409)
   t.is((await fill(auditor, `${plan}/risks/new`, risk)).status, 403)
   t.is((await fill(secretary, `${plan}/risks/new`, {...risk, dueOn: ''})).status, 422)
@@ -33,7 +38,12 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   t.regex((await live('corruption-risk-report', 2570)) ?? '', /หมุนเวียนแล้ว","ต่ำ \(1 × 4 = 4\)/)
   t.regex((await auditor.client.get(`${plan}/results/print`)).text, /หมุนเวียนแล้ว.*\(ผู้ว่า\)/s)
   const [judged] = await judgedPlan.facts(parts, {after: null, limit: 5})
-  t.deepEqual(judged?.facts, {plannedOn: '2027-01-15', fiscalYearStartsOn: '2026-10-01', lastReportedOn: '2027-01-15'})
+  t.deepEqual(judged?.facts, {
+    plannedOn: '2027-01-15',
+    fiscalYearStartsOn: '2026-10-01',
+    firstReportedOn: '2027-01-15',
+    lastReportedOn: '2027-01-15',
+  })
 
   await send(secretary, `${plan}/revision`, {reason: 'มีภารกิจใหม่'})
   await send(secretary, `${plan}/risks/new`, {...risk, risk: 'สินบน'})

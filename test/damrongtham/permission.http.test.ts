@@ -66,6 +66,24 @@ test('complete on 1 March with 15 days: due on 16 March, then a reason by 23 and
   t.deepEqual(await dues(), {})
 })
 
+test('one letter does not wipe out twelve weeks of silence', async (t) => {
+  const {first, on} = await counter(t)
+  const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
+  const {officer, parts, take} = await on('2027-06-10')
+  const result = async () => {
+    await checkAll(parts, {full: true})
+    const list = '/compliance/results?rule=public-sector-development/permission-delay-explained'
+    return (await officer.getJson(list)).json().items[0]
+  }
+  await take(`${at}/delay`, {why: 'รอตรวจสถานที่', explainedOn: '8/6/2570'})
+  t.is((await result()).outcome, 'breached')
+  await take(`${at}/delay`, {why: 'รอลงนาม', explainedOn: '9/6/2570'})
+  await take(`${at}/decision`, {decision: 'granted', decidedOn: '10/6/2570'})
+  const {outcome, sentence} = await result()
+  t.is(outcome, 'breached')
+  t.regex(sentence, /84 วัน/)
+})
+
 test('gaps are noted at once, no other paper is asked for later, and a request keeps its edition', async (t) => {
   const {first, on, parts, governor, contact} = await counter(t)
   const {officer, take, dues} = await on('2027-01-15')

@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '../../src/compliance/index.ts'
 import {giftAbilities} from '../../src/integrity/gift/gift.ts'
 import {giftPolicyDeclaredOn} from '../../src/integrity/index.ts'
 import {buildAbility, can, provinceOfGrant} from '../../src/platform/access/ability.ts'
@@ -8,6 +9,7 @@ import {wordType} from '../../src/platform/documents/index.ts'
 import {runJobs} from '../../src/platform/jobs/index.ts'
 import {livePagesOf} from '../../src/platform/live-page.ts'
 import {translator} from '../../src/platform/messages/index.ts'
+import {onDay} from '../compliance/support.ts'
 import type {Client} from '../support/app.ts'
 import {docketOffice, refusedAt} from '../support/dockets.ts'
 import {samples} from '../support/files.ts'
@@ -48,7 +50,7 @@ const asks = async (who: Client, words: string) => (await who.get('/')).text.inc
 test('a gift beyond custom is reported, ordered back, returned and closed', async (t) => {
   const {official, governor, report, results} = await giftOffice(t)
   const {address, page, send} = await report(official, {value1: '3,000', what2: 'บัตร <b>', value2: '0.01'})
-  t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-01-31'}])
+  t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-14'}])
   t.true(await asks(governor, 'วินิจฉัยรายงานการรับของขวัญ'))
   t.deepEqual(refusedAt(await send(governor, 'decision', {ruling: 'kept'})), ['ruling'])
   t.is((await send(governor, 'decision', {ruling: 'returned'})).status, 200)
@@ -62,6 +64,22 @@ test('a gift beyond custom is reported, ordered back, returned and closed', asyn
   t.like(await results(), [{outcome: 'met'}])
   t.regex((await official.get(`${address}/print`)).text, /นายซื่อ ตรงดี.*บัตร &lt;b&gt;.*3,000\.01.*นายเกรียง.*ส่งคืนผู้ให้แล้ว/s)
   t.is((await official.get(`${address}/print?as=word`)).headers.get('content-type'), wordType)
+})
+
+test('reported in time and returned after day 30: the time to return runs from the order, and is the office’s own', async (t) => {
+  const {parts, official, officer, governor, report, results} = await giftOffice(t)
+  const {address, send} = await report(official, {receivedOn: '13/1/2570'})
+  await send(governor, 'decision', {ruling: 'returned'})
+  await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})
+  await results()
+  const returnedOn = async (settledOn: string) => {
+    await parts.db.updateTable('gift').set({decidedOn: '2027-01-20', settledOn}).execute()
+    await checkAll(onDay(parts, '2027-03-01'), {full: true})
+    return (await officer.getJson('/compliance/results?subject=gift-report')).json().items
+  }
+  t.like(await returnedOn('2027-02-16'), [{outcome: 'met'}])
+  t.like(await returnedOn('2027-02-20'), [{outcome: 'breached', missed: true, dueOn: '2027-02-19'}])
+  t.notRegex((await official.get(address)).text, /ไม่เป็นไปตามเกณฑ์/)
 })
 
 test('what is to be handed over is not closed as returned; what cannot be returned is handed over', async (t) => {
@@ -108,7 +126,7 @@ test('the days for a gift to the family run from knowing; a withdrawn report bin
   const {address, send} = await report(official, family)
   t.like(await results(), [{outcome: 'breached'}])
   await send(official, 'edit', {...silk, ...family, knownOn: '10/1/2570'})
-  t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-09'}])
+  t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-14'}])
   const stale = await official.post(`${address}/edit`, {...silk, occasion: 'อีกแท็บ', version: '1'})
   t.true(stale.status === 409 && stale.text.includes('อีกแท็บ'))
   await send(official, 'withdrawal', {reason: 'ส่งซ้ำ'})

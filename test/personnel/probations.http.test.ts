@@ -3,7 +3,7 @@ import type {Role} from '../../src/platform/access/actor.ts'
 import {runJobs} from '../../src/platform/jobs/index.ts'
 import {serve, testParts} from '../support/app.ts'
 import {htmlProblems} from '../support/html.ts'
-import {type Fields, officialIn} from '../support/official-form.ts'
+import {correct, type Fields, officialIn} from '../support/official-form.ts'
 import {person} from '../support/people.ts'
 import {office} from '../support/personnel-file.ts'
 import {province} from '../support/province.ts'
@@ -47,7 +47,7 @@ test('evaluations are due after 3 and 6 months, 9 when extended; the last day is
   await begun('พอดี', '2026-10-15')
   await begun('เกินวัน', '2026-10-14')
   await begun('ครั้งสอง', '2026-08-15', 1)
-  const {id} = await begun('ขยาย', '2026-05-15', 1)
+  const {id} = await begun('ขยาย', '2026-05-15', 2)
   await parts.db.updateTable('official').set({probationExtended: 1}).where('id', '=', id).execute()
   await begun('ครบ', '2026-07-01', 2)
   await begun('ลูกจ้าง', '2026-07-01', 0, {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''})
@@ -68,6 +68,27 @@ test('evaluations are due after 3 and 6 months, 9 when extended; the last day is
   t.regex(text, /ยังไม่ได้ตรวจสอบกับตัวบทกฎหมาย/)
   t.deepEqual(await htmlProblems(text), [])
   t.regex((await hr.get('/')).text, /เกินกำหนดประเมินผลการทดลอง/)
+})
+
+test('each extension has its own evaluation, and a probation that is never decided does not stay met', async (t) => {
+  const {hr, parts, begun} = await house(t)
+  const {id} = await begun('ขยาย', '2026-03-15', 2)
+  const after = async (typed: Fields) => {
+    t.is((await correct(hr, id, typed)).status, 303)
+    await runJobs(parts)
+    const [{outcome}] = (await hr.getJson('/compliance/results?rule=civil-service/probation-evaluated')).json().items
+    const [{last}] = (await hr.getJson(address)).json().items
+    return [outcome, last.dueOn, last.done]
+  }
+  t.deepEqual(await after({probationExtended: 'yes'}), ['breached', '2026-12-15', false])
+  t.deepEqual(await after({probationEvaluations: '3'}), ['met', '2026-12-15', true])
+  t.deepEqual(await after({probationExtendedAgain: 'yes'}), ['due', '2027-03-15', false])
+  t.regex((await hr.get(`/personnel/officials/${id}`)).text, /ขยายเวลาแล้ว 2 ครั้ง/)
+  t.deepEqual(await after({probationEvaluations: '4'}), ['met', '2027-03-15', true])
+  t.deepEqual(await after({onProbationSince: '15/10/2568'}), ['breached', '2026-10-15', true])
+  const refused = await correct(hr, id, {probationExtended: ''})
+  t.is(refused.status, 422)
+  t.regex(refused.text, /href="#f-probationExtendedAgain"/)
 })
 
 test('a number the office set moves the day, as it does in the results of the rule', async (t) => {

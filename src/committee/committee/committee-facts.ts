@@ -64,6 +64,16 @@ export const committeeSubject: Subject = {
       type: 'int',
       label: {th: 'จำนวนวันของวาระที่เหลือเมื่อว่างลง', en: 'days of the term left at the vacancy'},
     },
+    slowestRefillDays: {
+      type: 'int',
+      absent: 0,
+      label: {th: 'จำนวนวันที่นานที่สุดกว่าจะแต่งตั้งแทนในวาระนี้', en: 'longest time to fill a seat in this term, in days'},
+    },
+    termDaysLeftAtSlowestRefill: {
+      type: 'int',
+      absent: 0,
+      label: {th: 'จำนวนวันของวาระที่เหลือเมื่อตำแหน่งนั้นว่างลง', en: 'days of the term left when that seat fell vacant'},
+    },
     executiveMembersFromLocalCouncils: {
       type: 'int',
       label: {th: 'จำนวนผู้แทนสภาท้องถิ่นที่ดำรงตำแหน่งบริหาร', en: 'members from local councils who are executives'},

@@ -1,6 +1,6 @@
 // The facts about committees that the rules look at, read for many committees at once.
 import type {JudgedSubject} from '../../platform/slice.ts'
-import type {Day} from '../../platform/thai/day.ts'
+import {type Day, daysBetween} from '../../platform/thai/day.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
 import {committeeAddress, standsOn} from './committee.ts'
@@ -13,6 +13,19 @@ import {lastTerm, termsInRow, termYears, vacanciesOn} from './standing.ts'
 const most = (numbers: readonly number[]): number => Math.max(0, ...numbers)
 
 const kindOf = (kind: string) => judgedKinds.find((each) => each === kind) ?? 'other'
+
+/** A seat that was filled late is no vacancy any more, but counts until its term is over. */
+function slowestRefill(seats: readonly CommitteeMemberTable[], day: Day) {
+  const refills = seats.flatMap(({replacesId, fromDay}) => {
+    const {endedOn, toDay} = seats.find(({id}) => id === replacesId) ?? {}
+    if (!endedOn || !toDay || toDay < day || fromDay > day || fromDay <= endedOn) return []
+    return {
+      slowestRefillDays: daysBetween(endedOn, fromDay),
+      termDaysLeftAtSlowestRefill: daysBetween(endedOn, toDay) + 1,
+    }
+  })
+  return refills.sort((one, other) => other.slowestRefillDays - one.slowestRefillDays)[0]
+}
 
 /** The facts of one committee on a day. Those that were not recorded are left out. */
 export function factsOf(
@@ -53,6 +66,7 @@ export function factsOf(
     renewedOn: term.renewedOn,
     oldestVacancyOn: vacancy?.since ?? null,
     termDaysLeftAtVacancy: vacancy?.daysLeft ?? 0,
+    ...slowestRefill(seats, day),
     ...(councils.every(({localExecutive}) => localExecutive !== null)
       ? {executiveMembersFromLocalCouncils: councils.filter(({localExecutive}) => localExecutive === 1).length}
       : {}),

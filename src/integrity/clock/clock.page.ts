@@ -46,7 +46,8 @@ function holidayWords({dueOn}: Clock, {holiday, state}: Timing, {calendar, lang,
 
 function sourceWords(number: LawNumber, {sourceOf, t}: Wording) {
   const {certainty, isSetting, href} = sourceOf(lawNumbers[number])
-  return {href, words: t(isSetting && !isUnsure(certainty) ? 'deadline.ownNumber' : `rules.certainty.${certainty}`)}
+  const isOwn = isSetting && (certainty === 'practice' || !isUnsure(certainty))
+  return {href, words: t(isOwn ? 'deadline.ownNumber' : `rules.certainty.${certainty}`)}
 }
 
 function shownClock(clock: Clock, timing: Timing, way: Way | null, wording: Wording) {

@@ -27,6 +27,11 @@ const subject: Subject = {
       },
       label: {th: 'รายการที่ขาดในรายงาน', en: 'what the report lacks'},
     },
+    returnOrderedOn: {
+      type: 'date',
+      absent: null,
+      label: {th: 'วันที่สั่งให้ส่งคืนหรือส่งมอบ', en: 'day its return or handing over was ordered'},
+    },
     returnedOrHandedOverOn: fact('date', 'วันที่ส่งคืนหรือส่งมอบให้หน่วยงาน', 'day it was returned or handed over'),
   },
 }
@@ -58,6 +63,7 @@ export const judgedGifts: JudgedSubject = {
         reportedOn: gift.reportedOn,
         // the form takes no report that lacks one
         itemsMissing: [],
+        returnOrderedOn: gift.ruling === 'kept' ? null : gift.decidedOn,
         returnedOrHandedOverOn: gift.outcome === 'kept' ? null : gift.settledOn,
       },
     }))

@@ -33,12 +33,13 @@ export const toldFields = [
   'onProbationSince',
   'probationEvaluations',
   'probationExtended',
+  'probationExtendedAgain',
   'absentSince',
   'absenceExcused',
   'disciplinaryCaseOpenedOn',
 ] as const satisfies readonly (keyof OfficialRow)[]
 
-const flags = new Set(['probationExtended', 'absenceExcused'])
+const flags = new Set(['probationExtended', 'probationExtendedAgain', 'absenceExcused'])
 
 /** A value as events store it: flags as true and false. */
 export function told(field: (typeof toldFields)[number], row: OfficialRow): string | number | boolean | null {

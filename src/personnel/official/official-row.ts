@@ -87,6 +87,7 @@ export function newRow(
     onProbationSince: null,
     probationEvaluations: 0,
     probationExtended: 0,
+    probationExtendedAgain: 0,
     absentSince: null,
     absenceExcused: null,
     disciplinaryCaseOpenedOn: null,

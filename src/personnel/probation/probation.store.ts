@@ -25,9 +25,9 @@ const serving = (db: Reader, ability: Ability) =>
 /** How many began on the same day and have come equally far. */
 export const probationCounts = (db: Reader, ability: Ability) =>
   serving(db, ability)
-    .select(['onProbationSince', 'probationEvaluations', 'probationExtended'])
+    .select(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
     .select(({fn}) => fn.countAll<number>().as('count'))
-    .groupBy(['onProbationSince', 'probationEvaluations', 'probationExtended'])
+    .groupBy(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
     .execute()
 
 /** All of them, in no order. There are few, however large the register is. */
@@ -45,6 +45,7 @@ export function onProbation(db: Reader, ability: Ability, {units, may}: Probatio
     'onProbationSince',
     'probationEvaluations',
     'probationExtended',
+    'probationExtendedAgain',
   ])
   if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
   if (units) query = query.where(units.length > 0 ? sql<SqlBool>`unit_id in (${sql.join(units)})` : sql<SqlBool>`0 = 1`)

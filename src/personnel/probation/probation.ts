@@ -40,7 +40,12 @@ function numberOn({periods}: LawNumbers, name: string, day: Day): number {
   return Number(period?.parameters[name])
 }
 
-export type OnProbation = {onProbationSince: string | null; probationEvaluations: number; probationExtended: number}
+export type OnProbation = {
+  onProbationSince: string | null
+  probationEvaluations: number
+  probationExtended: number
+  probationExtendedAgain: number
+}
 
 /** `next` is the day by which the next evaluation is due; null if none is missing. */
 export type Evaluations = {
@@ -51,13 +56,14 @@ export type Evaluations = {
 
 export function evaluationsOf({onProbationSince, ...row}: OnProbation, {firstMonths, all}: ProbationLaw): Evaluations {
   const since = onProbationSince ?? ''
-  const months = numberOn(all, row.probationExtended === 1 ? 'monthsExtended' : 'months', since)
-  const one = {dueOn: addMonths(since, firstMonths), done: row.probationEvaluations > 0}
-  const last = {
-    dueOn: addMonths(since, months),
-    done: row.probationEvaluations >= numberOn(all, 'evaluations', since),
-  }
-  return {first: one, last, next: last.done ? null : one.done ? last.dueOn : one.dueOn}
+  const extensions = row.probationExtended + row.probationExtendedAgain
+  // the probation itself and each extension end with an evaluation
+  const stages = ['months', 'monthsExtended', 'monthsInAll'].slice(0, extensions + 1).map((months, before) => ({
+    dueOn: addMonths(since, numberOn(all, months, since)),
+    done: row.probationEvaluations >= numberOn(all, 'evaluations', since) + before,
+  }))
+  const first = {dueOn: addMonths(since, firstMonths), done: row.probationEvaluations > 0}
+  return {first, last: stages.at(-1) ?? first, next: [first, ...stages].find(({done}) => !done)?.dueOn ?? null}
 }
 
 /** The state of a probation on a day. An evaluation on the last day is still in time. */

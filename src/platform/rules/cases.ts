@@ -3,6 +3,7 @@ import {Refusal} from '../refusal.ts'
 import {shippedCalendar} from '../thai/holidays.ts'
 import type {Catalogue} from './catalogue.ts'
 import {evaluate} from './evaluate.ts'
+import {isMissed, outcomeName} from './missed.ts'
 import type {Rule, RuleCase} from './rule.ts'
 
 /**
@@ -40,6 +41,9 @@ async function failureOf(catalogue: Catalogue, rule: Rule, one: RuleCase): Promi
       calendar: shippedCalendar(),
     })
     if (found.outcome !== one.expect) return {...told, expected: one.expect, actual: found.outcome}
+    const missed = isMissed(rule, found)
+    if (one.missed !== undefined && one.missed !== missed)
+      return {...told, expected: outcomeName(one.expect, one.missed), actual: outcomeName(found.outcome, missed)}
     const day = (['dueOn', 'nextOn'] as const).find((name) => one[name] !== undefined && one[name] !== found[name])
     return day ? {...told, expected: `${day} ${one[day]}`, actual: `${day} ${found[day]}`} : null
   } catch (error) {

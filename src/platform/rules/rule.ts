@@ -16,14 +16,14 @@ export const authorities = [
   'anti-corruption',
   'consumer-protection',
 ] as const
-/** How certain it is what the law says. `recalled` and `doubtful` are shown wherever the result appears. */
-export const certainties = ['confirmed', 'confirmed-sister', 'recalled', 'doubtful'] as const
+/** How certain it is what the law says. `practice`: offices work this way, but no law is known to demand it. */
+export const certainties = ['confirmed', 'confirmed-sister', 'recalled', 'doubtful', 'practice'] as const
 export const severities = ['high', 'medium', 'low'] as const
 export const outcomes = ['met', 'due', 'breached', 'undecided', 'not-applicable'] as const
 
 export type Certainty = (typeof certainties)[number]
 /** Whether the uncertainty must be shown wherever the rule is applied. */
-export const isUnsure = (certainty: Certainty): boolean => certainty === 'recalled' || certainty === 'doubtful'
+export const isUnsure = (certainty: Certainty): boolean => certainty !== 'confirmed' && certainty !== 'confirmed-sister'
 export type Severity = (typeof severities)[number]
 export type Outcome = (typeof outcomes)[number]
 export type Parameters = Readonly<Record<string, number | string | readonly string[]>>
@@ -37,6 +37,12 @@ const words = z.strictObject({th: text, en: text})
 const comparison = z.strictObject({fact: text, operator: text, holds: z.boolean()})
 const other = words.extend({when: z.array(comparison).min(1, 'rules.load.emptyList')})
 const sentence = words.extend({instead: z.array(other).min(1, 'rules.load.emptyList').optional()})
+/** `missed`: what this sentence describes fails only by a day or number of the office's own. */
+const missed = {missed: z.literal(true).optional()}
+const breachSentence = words.extend({
+  ...missed,
+  instead: z.array(other.extend(missed)).min(1, 'rules.load.emptyList').optional(),
+})
 const day = z.string().refine(isDay, 'rules.load.day')
 
 /** Conditions and deadlines are checked separately, against the subject's facts. */
@@ -71,7 +77,12 @@ export const ruleSchema = z.strictObject({
   }),
   versions: z.array(versionSchema).min(1, 'rules.load.emptyList'),
   remedy: words,
-  sentences: z.strictObject({met: sentence, due: sentence.optional(), breached: sentence, 'not-applicable': sentence}),
+  sentences: z.strictObject({
+    met: sentence,
+    due: sentence.optional(),
+    breached: breachSentence,
+    'not-applicable': sentence,
+  }),
 })
 
 export const casesSchema = z
@@ -81,6 +92,7 @@ export const casesSchema = z
       asOf: day,
       facts: z.record(z.string(), z.unknown()),
       expect: z.enum(outcomes),
+      missed: z.boolean().optional(),
       dueOn: day.nullable().optional(),
       nextOn: day.nullable().optional(),
     }),
@@ -88,7 +100,7 @@ export const casesSchema = z
   .min(4, 'rules.load.fewCases')
 
 export type RuleFile = z.infer<typeof ruleSchema>
-export type Sentence = z.infer<typeof sentence>
+export type Sentence = z.infer<typeof breachSentence>
 export type ComparedSo = z.infer<typeof comparison>
 export type RuleCase = z.infer<typeof casesSchema>[number]
 

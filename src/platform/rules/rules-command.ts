@@ -5,8 +5,9 @@ import type {Day} from '../thai/day.ts'
 import {shippedCalendar} from '../thai/holidays.ts'
 import {type CasesResult, runCases} from './cases.ts'
 import type {Catalogue} from './catalogue.ts'
-import {evaluate} from './evaluate.ts'
+import {evaluate, ruleOf} from './evaluate.ts'
 import type {Evaluation} from './evaluation.ts'
+import {isMissed} from './missed.ts'
 import {isObject} from './read-reference.ts'
 import type {Certainty, Severity} from './rule.ts'
 import type {Words} from './subject.ts'
@@ -28,6 +29,9 @@ export type RuleListing = {
     fingerprint: string
   }[]
 }
+
+/** `missed` is there when the outcome is `breached` but no law is broken. */
+export type MadeEvaluation = Evaluation & {missed?: true}
 
 /** An evaluation that could not be made. `rule` is the id as given, null when it was not a text. */
 export type RefusedEvaluation = {rule: string | null; error: string}
@@ -61,7 +65,7 @@ export async function evalRule(
   catalogue: Catalogue,
   asked: {rule: string; asOf: unknown; facts: unknown},
   say: Say,
-): Promise<Answer<Evaluation | RefusedEvaluation>> {
+): Promise<Answer<MadeEvaluation | RefusedEvaluation>> {
   const output = await answered(catalogue, asked, say)
   return {output, status: statusOf([output])}
 }
@@ -74,25 +78,26 @@ export async function evalRules(
   catalogue: Catalogue,
   list: readonly unknown[],
   say: Say,
-): Promise<Answer<(Evaluation | RefusedEvaluation)[]>> {
-  const output: (Evaluation | RefusedEvaluation)[] = []
+): Promise<Answer<(MadeEvaluation | RefusedEvaluation)[]>> {
+  const output: (MadeEvaluation | RefusedEvaluation)[] = []
   for (const element of list) output.push(await answered(catalogue, element, say))
   return {output, status: statusOf(output)}
 }
 
-async function answered(catalogue: Catalogue, element: unknown, say: Say): Promise<Evaluation | RefusedEvaluation> {
+async function answered(catalogue: Catalogue, element: unknown, say: Say): Promise<MadeEvaluation | RefusedEvaluation> {
   if (!isObject(element)) return {rule: null, error: say({key: 'rules.input.notAsking'})}
   const {rule, asOf, facts} = element
   if (typeof rule !== 'string') return {rule: null, error: say({key: 'rules.input.noRule'})}
   try {
-    return await evaluate(catalogue, rule, {asOf: asOf as Day, facts, calendar: shippedCalendar()})
+    const evaluation = await evaluate(catalogue, rule, {asOf: asOf as Day, facts, calendar: shippedCalendar()})
+    return isMissed(ruleOf(catalogue, rule), evaluation) ? {...evaluation, missed: true} : evaluation
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     return {rule, error: error.problems.map(({message}) => say(message)).join(' ')}
   }
 }
 
-function statusOf(output: readonly (Evaluation | RefusedEvaluation)[]): 0 | 1 | 2 {
+function statusOf(output: readonly (MadeEvaluation | RefusedEvaluation)[]): 0 | 1 | 2 {
   if (output.some((one) => 'error' in one)) return 2
   return output.some((one) => 'outcome' in one && one.outcome === 'breached') ? 1 : 0
 }

@@ -5,7 +5,7 @@ import {daysBetween, isDay, isInstant} from '../thai/day.ts'
 import type {Leaf} from './condition.ts'
 import type {Evaluation, Reason} from './evaluation.ts'
 import type {ComparedSo, Rule, Sentence} from './rule.ts'
-import {type Fact, factOf, type Known, type Words} from './subject.ts'
+import {type Fact, factOf, type Known} from './subject.ts'
 
 /** A place in a template where a value is filled in. */
 export const hole = /\{\{\s*([^}]*?)\s*\}\}/g
@@ -18,12 +18,13 @@ export const hole = /\{\{\s*([^}]*?)\s*\}\}/g
 export function sentenceOf(rule: Rule, evaluation: Evaluation, lang: Lang): string {
   if (evaluation.outcome === 'undecided') return undecidedSentence(rule, evaluation, lang)
   if (evaluation.version === null) return translator(lang)('rules.sentence.noVersion')
-  const template = wordsFor(rule.sentences[evaluation.outcome] ?? rule.title, evaluation)[lang]
+  const template = fittingSentence(rule.sentences[evaluation.outcome] ?? rule.title, evaluation)[lang]
   const factNamed = (name: string) => factOf(rule.subject, name.replace(/^expected\./, ''))
   return template.replace(hole, (_, name: string) => inWords(named(name, evaluation), lang, factNamed(name)))
 }
 
-const wordsFor = (sentence: Sentence, {reasons}: Evaluation): Words =>
+/** The first special sentence that fits the result, or else the plain one. */
+export const fittingSentence = (sentence: Sentence, {reasons}: Evaluation): Omit<Sentence, 'instead'> =>
   sentence.instead?.find(({when}) => when.every((one) => cameOut(one, reasons))) ?? sentence
 
 const cameOut = (wanted: ComparedSo, reasons: readonly Reason[]): boolean =>

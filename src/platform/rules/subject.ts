@@ -17,7 +17,7 @@ export type Facts = Record<string, Value>
 
 type Kind =
   /** `plan`: the day is a plan, so it counts although it lies ahead. Any other day in the future has not happened. */
-  | {type: 'date'; plan?: true}
+  | {type: 'date'; plan?: true; absent?: null}
   /** A moment with its time zone. It has not happened before its day in Bangkok; terms make days and hours of it. */
   | {type: 'instant'}
   /** A count: never negative, nor higher than the count named by `atMost`. `absent`: as of a text. */

@@ -98,7 +98,7 @@ const codes: Record<string, string> = {
 }
 
 const hundredths = /^(score|weight|.+Score|.+Weight)$/
-const flags = /^(absenceExcused|probationExtended|onProbation|onPaper|agrees|ofGovernor|forAll|waived)$/
+const flags = /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived)$/
 
 function saidOf(parts: Parts, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
   const [value, t] = [row[column], translator('th')]

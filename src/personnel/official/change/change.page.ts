@@ -136,7 +136,7 @@ function shown(field: (typeof toldFields)[number], row: OfficialRow, lang: Lang)
   const value = row[field]
   if (value === null) return ''
   if (field === 'salary') return formatBaht(Number(value))
-  if (field === 'probationExtended') return value === 1 ? 'yes' : ''
+  if (field.startsWith('probationExtended')) return value === 1 ? 'yes' : ''
   if (field === 'absenceExcused') return value === 1 ? 'yes' : 'no'
   return typeof value === 'string' && isDay(value) ? formatDay(value, lang, 'numeric') : String(value)
 }
@@ -165,7 +165,7 @@ function differenceOf(row: OfficialRow, given: Given, context: FormContext & {me
 
 function inWords(field: string, text: string, {directory}: FormContext, t: Translate): string | null {
   if (field === 'unitId') return directory.get(text)?.label ?? (text || null)
-  if (field === 'probationExtended') return t(text === 'yes' ? 'layout.yes' : 'layout.no')
+  if (field.startsWith('probationExtended')) return t(text === 'yes' ? 'layout.yes' : 'layout.no')
   if (field === 'absenceExcused') return t(`official.excused.${text === 'yes' || text === 'no' ? text : 'unknown'}`)
   return text || null
 }

@@ -68,8 +68,9 @@ const leaving = field('retiresOn', 'date', {...optional, ...helped('retiresOn')}
 
 const probation: FieldDefinition[] = [
   field('onProbationSince', 'date', {...optional, ...helped('onProbationSince')}),
-  field('probationEvaluations', 'number', optional),
+  field('probationEvaluations', 'number', {...optional, ...helped('probationEvaluations')}),
   field('probationExtended', 'checkbox', optional),
+  field('probationExtendedAgain', 'checkbox', optional),
 ]
 
 const absence = (t: Translate): FieldDefinition[] => [

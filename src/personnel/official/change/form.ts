@@ -23,6 +23,7 @@ type Circumstances = Pick<
   | 'onProbationSince'
   | 'probationEvaluations'
   | 'probationExtended'
+  | 'probationExtendedAgain'
   | 'absentSince'
   | 'absenceExcused'
   | 'disciplinaryCaseOpenedOn'
@@ -48,6 +49,7 @@ const circumstances = z.object({
   onProbationSince: optionalThaiDate(),
   probationEvaluations: optionalWholeNumber(0, 20),
   probationExtended: answer,
+  probationExtendedAgain: answer,
   absentSince: optionalThaiDate(),
   absenceExcused: answer,
   disciplinaryCaseOpenedOn: optionalThaiDate(),
@@ -109,7 +111,7 @@ type Known = {[Field in 'personnelType' | 'birthDate' | 'enteredOn']: OfficialRe
 function readCircumstances(body: Body, known: Known, today: Day): {values: Circumstances; problems: Problem[]} {
   const read = circumstances.safeParse({...body})
   if (!read.success) return {values: none, problems: zodProblems(read.error)}
-  const {probationEvaluations, probationExtended, absenceExcused, ...days} = read.data
+  const {probationEvaluations, probationExtended, probationExtendedAgain, absenceExcused, ...days} = read.data
   if (known.personnelType !== civilServant) {
     const values = {...none, retiresOn: days.retiresOn}
     return {values, problems: dayProblems(values, known, today)}
@@ -118,6 +120,7 @@ function readCircumstances(body: Body, known: Known, today: Day): {values: Circu
     ...days,
     probationEvaluations: probationEvaluations ?? 0,
     probationExtended: probationExtended === 'yes' ? 1 : 0,
+    probationExtendedAgain: probationExtendedAgain === 'yes' ? 1 : 0,
     absenceExcused: absenceExcused === null ? null : Number(absenceExcused === 'yes'),
   }
   return {values, problems: dayProblems(values, known, today)}
@@ -128,6 +131,7 @@ const none: Circumstances = {
   onProbationSince: null,
   probationEvaluations: 0,
   probationExtended: 0,
+  probationExtendedAgain: 0,
   absentSince: null,
   absenceExcused: null,
   disciplinaryCaseOpenedOn: null,
@@ -146,6 +150,8 @@ function dayProblems(values: Circumstances, {birthDate, enteredOn}: Known, today
     notBefore(field, enteredOn, 'official.form.beforeEntry')
   for (const field of ['absentSince', 'disciplinaryCaseOpenedOn'] as const)
     if ((values[field] ?? '') > today) problems.push({field, message: {key: 'official.form.notYet'}})
+  if (values.probationExtendedAgain > values.probationExtended)
+    problems.push({field: 'probationExtendedAgain', message: {key: 'official.form.notExtended'}})
   return problems
 }
 
@@ -156,6 +162,7 @@ export const circumstancesOf = (values: FormRead): Omit<Circumstances, 'retiresO
   onProbationSince: values.onProbationSince,
   probationEvaluations: values.probationEvaluations,
   probationExtended: values.probationExtended,
+  probationExtendedAgain: values.probationExtendedAgain,
   absentSince: values.absentSince,
   absenceExcused: values.absenceExcused,
   disciplinaryCaseOpenedOn: values.disciplinaryCaseOpenedOn,

@@ -56,7 +56,8 @@ export function followedUp(row: OfficialRow, may: May, words: Words): Fact[] {
   const facts: Fact[] = []
   if (row.onProbationSince !== null && may('onProbationSince')) {
     const counted = t('official.days.evaluations', {count: row.probationEvaluations})
-    const note = row.probationExtended === 1 ? `${counted} · ${t('official.days.extended')}` : counted
+    const extended = t(row.probationExtendedAgain === 1 ? 'official.days.extendedTwice' : 'official.days.extended')
+    const note = row.probationExtended === 1 ? `${counted} · ${extended}` : counted
     facts.push(dayFact('onProbationSince', row.onProbationSince, note, words))
   }
   if (row.absentSince !== null && may('absentSince')) {

@@ -33,6 +33,14 @@ const retirementDayTerm: Term = {
   compute: ({birthDate, age}) => retirementDay(birthDate as Day, age as number),
 }
 
+/** The evaluations that are needed after one extension. */
+const oneMore: Term = {
+  gives: 'int',
+  params: {than: {from: 'parameter', type: 'int'}},
+  words: {th: '{{than}} บวกอีกหนึ่งครั้ง', en: 'one more than {{than}}'},
+  compute: ({than}) => (than as number) + 1,
+}
+
 export const official: Subject = {
   name: 'official',
   label: {th: 'บุคลากร', en: 'official'},
@@ -52,6 +60,11 @@ export const official: Subject = {
       type: 'flag',
       label: {th: 'การขยายเวลาทดลองปฏิบัติหน้าที่ราชการ', en: 'probation extended'},
     },
+    probationExtendedAgain: {
+      type: 'flag',
+      absent: false,
+      label: {th: 'การขยายเวลาทดลองปฏิบัติหน้าที่ราชการครั้งที่สอง', en: 'probation extended a second time'},
+    },
     absentSince: {type: 'date', label: {th: 'วันแรกที่ขาดราชการ', en: 'first day of absence'}},
     absenceExcused: {type: 'flag', label: {th: 'เหตุอันสมควรของการขาดราชการ', en: 'absence excused'}},
     disciplinaryCaseOpenedOn: {
@@ -62,7 +75,7 @@ export const official: Subject = {
       },
     },
   },
-  terms: {retirementDay: retirementDayTerm},
+  terms: {retirementDay: retirementDayTerm, oneMore},
 }
 
 /**
@@ -73,6 +86,7 @@ export const circumstanceFields = [
   'onProbationSince',
   'probationEvaluations',
   'probationExtended',
+  'probationExtendedAgain',
   'absentSince',
   'absenceExcused',
   'disciplinaryCaseOpenedOn',
@@ -91,6 +105,7 @@ export const circumstancesHeld = (row: Circumstances): Circumstances => ({
   onProbationSince: row.onProbationSince,
   probationEvaluations: row.probationEvaluations,
   probationExtended: row.probationExtended,
+  probationExtendedAgain: row.probationExtendedAgain,
   absentSince: row.absentSince,
   absenceExcused: row.absenceExcused,
   disciplinaryCaseOpenedOn: row.disciplinaryCaseOpenedOn,
@@ -113,6 +128,7 @@ export function circumstancesOn(past: readonly PastCircumstances[], today: Circu
     onProbationSince: probation?.last.onProbationSince ?? null,
     probationEvaluations: knownThen(counted?.probationEvaluations ?? 0, asRecorded),
     probationExtended: knownThen(counted?.probationExtended ?? 0, asRecorded),
+    probationExtendedAgain: asRecorded ? (counted?.probationExtendedAgain ?? 0) : 0,
   }
 }
 
