@@ -28,6 +28,7 @@ async function official(parts: Parts, firstName: string, surname: string, unitId
       status: 'serving',
       probationEvaluations: 0,
       probationExtended: 0,
+      probationExtendedAgain: 0,
       createdAt: parts.clock.now(),
       changedAt: parts.clock.now(),
       version: 1,

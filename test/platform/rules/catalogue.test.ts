@@ -100,7 +100,7 @@ test(
   'an unknown certainty',
   refused,
   () => withRule({citation: {...(soundRule().citation as Json), certainty: 'sure'}}),
-  `${file}: citation.certainty: This is not one of the possible values: confirmed, confirmed-sister, recalled, doubtful.`,
+  `${file}: citation.certainty: This is not one of the possible values: confirmed, confirmed-sister, recalled, doubtful, practice.`,
 )
 test(
   'an impossible day',

@@ -37,6 +37,7 @@ test('the rules learn of an official what is recorded: none and not happened are
         onProbationSince: null,
         probationEvaluations: 0,
         probationExtended: false,
+        probationExtendedAgain: false,
         absentSince: null,
         disciplinaryCaseOpenedOn: null,
       },
