@@ -142,6 +142,17 @@ test('a bar is added later, and lifted only with a reason', async (t) => {
   t.deepEqual(await parts.db.selectFrom('matterBar').selectAll().execute(), [])
 })
 
+test('whoever leads after a withdrawal is closed to the same people', async (t) => {
+  const {enter, head, officer, governor, statuses} = await office(t)
+  const lead = await enter({named: ['governor']})
+  const heir = await enter({named: ['nobody']})
+  t.is((await officer.post(`${lead.address}/joining`, {ids: [heir.id]})).status, 303)
+  const {version} = (await head.getJson(`${lead.address}/closing`)).json().form
+  const withdrawal = {outcome: 'withdrawn', words: 'ขอถอนเรื่อง', version: String(version)}
+  t.is((await head.post(`${lead.address}/closing`, withdrawal)).status, 303)
+  t.deepEqual(await statuses(heir.address, governor, officer), [404, 200])
+})
+
 test('joining opens no barred matter through the other, and parting does not open the one that led', async (t) => {
   const {enter, take, governor, statuses} = await office(t)
   const seen = (...all: {address: string}[]) => Promise.all(all.map(({address}) => statuses(address, governor)))

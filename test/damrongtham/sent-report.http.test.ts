@@ -5,6 +5,7 @@ import type {Client} from '../support/app.ts'
 import {serve} from '../support/app.ts'
 import {htmlProblems} from '../support/html.ts'
 import {linkOffice} from '../support/links.ts'
+import {recordsBegin} from '../support/live.ts'
 import {person} from '../support/people.ts'
 import {releasedDatabase, upgraded} from '../support/released.ts'
 
@@ -57,6 +58,16 @@ test('a month stays as it was sent, with what was entered later beside it', asyn
   t.is((await officer.getJson(`${december()}&view=today`)).json().counts.total.received, 3)
 })
 
+test('a month before the first matter is not known, and cannot be reported as empty', async (t) => {
+  const {officer} = await office(t)
+  const november = (end = '') => `/damrongtham/reports${end}?month=2026-11`
+  for (const end of ['', '/memo']) {
+    t.regex(await sheetOf(officer, november(end)), /1 ธ\.ค\. 2569 จึงไม่ทราบจำนวน/)
+    t.notRegex(await sheetOf(officer, november(end)), /รับใหม่ 0/)
+  }
+  t.is((await officer.postJson(november('/sending'), {})).status, 409)
+})
+
 test('a correction needs a difference and a reason, gets new numbers, and leaves the first edition', async (t) => {
   const {matter, governor, send, page} = await office(t)
   await send()
@@ -81,6 +92,7 @@ test('only the centre sends, only a period that has ended, and only the numbers 
   await matter({receivedOn: '2026-12-28'})
   t.is((await officer.post(december('/sending'), seen)).status, 409)
   t.deepEqual(await parts.db.selectFrom('registerNumber').selectAll().execute(), [])
+  await recordsBegin(parts, 'records.centre', '2025-10-01')
   t.is((await officer.post('/damrongtham/reports/sending?year=2569', {})).status, 303)
 })
 

@@ -1,6 +1,9 @@
 // A petitioner withdraws his own matter. What others brought goes on, led by the earliest of them.
+
 import type {Keys} from '../../platform/secrets.ts'
 import type {Work} from '../../platform/work.ts'
+import {addBars} from '../concern/concern.actions.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {restand} from '../link/held.ts'
 import {links, linksOf} from '../link/link.store.ts'
 import {isDraft} from '../link/link.ts'
@@ -19,6 +22,8 @@ export async function passLeadOn(work: Work, keys: Keys, matter: MatterTable): P
   )
   if (heirId === undefined) return
   const heir = await matters.locked(work, heirId, null)
+  // the heir gets the letters and the tellings, so he is closed to the same people
+  await addBars(work, heir, await barsOf(work.db, matter.id))
   const state = matter.state === 'new' ? 'new' : 'ours'
   const sorting = {topic: heir.topic ?? matter.topic, urgent: Math.max(heir.urgent, matter.urgent)}
   await matters.change(work, heir, {state, joinedToId: null, ...sorting}, 'took-lead')

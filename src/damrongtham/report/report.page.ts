@@ -1,5 +1,7 @@
 // The same numbers for the page, the papers and the workbook.
+
 import type {Lang, Translate} from '../../platform/messages/index.ts'
+import type {Unrecorded} from '../../platform/settings/index.ts'
 import {formatMonth} from '../../platform/thai/buddhist-date.ts'
 import {addMonths, type Day} from '../../platform/thai/day.ts'
 import {formatNumber} from '../../platform/thai/digits.ts'
@@ -16,7 +18,7 @@ import {
   type Share,
 } from './report.ts'
 
-export type Read = {period: Period; counts: MatterCounts}
+export type Read = {period: Period; counts: MatterCounts; unrecorded?: Unrecorded | null}
 
 export const periodName = ({year, month, from}: Period, lang: Lang, t: Translate): string =>
   month ? t('centreReport.ofMonth', {month: formatMonth(from, lang)}) : t('centreReport.ofYear', {year})
@@ -56,7 +58,8 @@ export const tablesOf = (counts: MatterCounts, t: Translate) =>
     ...shownGrid(gridOf(counts, columns, t)),
   }))
 
-export const notesOf = ({period, counts}: Read, t: Translate): string[] => [
+export const notesOf = ({period, counts, unrecorded}: Read, t: Translate): string[] => [
+  ...(unrecorded ? [unrecorded.text] : []),
   t('centreReport.note.day', {day: period.until}),
   t('centreReport.note.progress'),
   t('centreReport.note.joined', {count: counts.joined}),
@@ -114,6 +117,12 @@ function choicesOf({year, month}: Period, today: Day, lang: Lang, t: Translate) 
   ]
 }
 
+function leadOf({period, counts, unrecorded}: Read, lang: Lang, t: Translate): string {
+  const name = periodName(period, lang, t)
+  const figures = unrecorded?.isWhole ? name : t('centreReport.lead', {period: name, ...counts.total})
+  return unrecorded ? `${figures} · ${unrecorded.text}` : figures
+}
+
 export function reportPage(read: Read & {origins: Origins; least: number; today: Day}, lang: Lang, t: Translate) {
   const {period, counts, origins, least, today} = read
   const link = (name: string, end: string, icon: string) => ({
@@ -127,7 +136,7 @@ export function reportPage(read: Read & {origins: Origins; least: number; today:
       {label: t('centreReport.centre'), href: deskAddress},
       {label: t('centreReport.many'), href: null},
     ],
-    lead: t('centreReport.lead', {period: periodName(period, lang, t), ...counts.total}),
+    lead: leadOf(read, lang, t),
     choices: choicesOf(period, today, lang, t),
     memo: reportAddress(period, '/memo'),
     menu: [

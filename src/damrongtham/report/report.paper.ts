@@ -1,4 +1,5 @@
 // The table on paper: alone, under the memo to the governor, or under the letter to the ministry.
+
 import {memo, postOf, text} from '../../platform/decision/index.ts'
 import type {PaperForm} from '../../platform/documents/index.ts'
 import {translator} from '../../platform/messages/index.ts'
@@ -7,6 +8,7 @@ import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {formatNumber} from '../../platform/thai/digits.ts'
 import {notesOf, periodName, type Read, tablesOf, titleOf} from './report.page.ts'
+import {unrecordedIn} from './report.store.ts'
 import {reportAddress} from './report.ts'
 import {sentReportById} from './sent-report.store.ts'
 import {countsSent, periodSent, type SentReport} from './sent-report.ts'
@@ -17,7 +19,8 @@ export type PaperName = (typeof papers)[number]
 
 const matters = (count: number) => `${formatNumber(count)} เรื่อง`
 
-function summaryOf({period, counts: {total, rows, handedOver}}: Read): string[] {
+function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: Read): string[] {
+  if (unrecorded?.isWhole) return [unrecorded.text]
   const most = rows
     .filter(({topic, received}) => topic !== null && received > 0)
     .toSorted((one, other) => other.received - one.received)
@@ -67,7 +70,11 @@ const formOf = (kind: PaperName): PaperForm => ({
     const sent = await sentReportById(db, id)
     if (!sent) return null
     const office = await readSetting(db, 'office.name', sent.sentOn)
-    const read = {period: periodSent(sent), counts: countsSent(sent)}
+    const read = {
+      period: periodSent(sent),
+      counts: countsSent(sent),
+      unrecorded: await unrecordedIn(db, periodSent(sent), sent.sentOn),
+    }
     return {model: reportPaper(kind, read, office, sent.sentOn, sent), named: []}
   },
   unkept: async () => [],

@@ -4,6 +4,7 @@ import type {Ctx} from '../../platform/http/context.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
 import {queryOf} from '../../platform/http/query.ts'
 import {sendWorkbook} from '../../platform/http/send-workbook.ts'
+import {translator} from '../../platform/messages/index.ts'
 import {notFound} from '../../platform/refusal.ts'
 import {readSetting} from '../../platform/settings/index.ts'
 import {writeWorkbook} from '../../platform/sheets/write-workbook.ts'
@@ -14,7 +15,7 @@ import {matterSubject} from '../matter/matter.ts'
 import {agenciesPage, readAgencies} from './agencies.page.ts'
 import {reportPage, sheetOf, titleOf} from './report.page.ts'
 import {type PaperName, papers, reportForms, reportPaper} from './report.paper.ts'
-import {countMatters, countPlaces} from './report.store.ts'
+import {countMatters, countPlaces, unrecordedIn} from './report.store.ts'
 import {agenciesAddress, originsOf, periodOf, reportsAddress, tableOf, yearPeriod} from './report.ts'
 import {countProvince} from './sent-report.actions.ts'
 import {compared, sendingLines, sendingLinks, sendingNotice} from './sent-report.page.ts'
@@ -35,17 +36,18 @@ export function reportRoutes(router: Routes, parts: Parts): void {
  * before it sends a correction.
  * @throws Refusal not-found
  */
-async function readReport(ctx: Ctx, {db, clock}: Parts) {
+async function readReport(ctx: Ctx, {db, clock}: Parts, t = wordsFor(ctx)) {
   const [{ability}, today] = [ctx.state.caller, clock.today()]
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
   const period = periodOf(queryOf(ctx), today)
   const isEnded = hasEnded(period, today)
-  const sends = canSome(ability, 'keep', sentReportSubject)
+  const unrecorded = await unrecordedIn(db, period, today, t)
+  const sends = canSome(ability, 'keep', sentReportSubject) && !unrecorded?.isWhole
   const [lists, report] = await Promise.all([listsOn(db, today), isEnded ? sentReportOf(db, ability, period) : null])
   const isToday = !report || (sends && queryOf(ctx).view === 'today')
   const counts = isToday ? tableOf(await countMatters(db, ability, period), lists.topics) : countsSent(report)
   const sent = report ? compared(report, await countProvince(db, report.unitId, period, today)) : null
-  return {period, today, lists, counts, report, sent, isEnded, isToday, sends}
+  return {period, today, lists, counts, report, sent, isEnded, isToday, sends, unrecorded}
 }
 
 async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
@@ -68,7 +70,7 @@ async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
 }
 
 async function showPaper(ctx: Ctx, parts: Parts, kind: PaperName): Promise<void> {
-  const read = await readReport(ctx, parts)
+  const read = await readReport(ctx, parts, translator('th'))
   const since = sendingLines({...read, isToday: false}, wordsFor(ctx)).map((text) => ({text, href: null}))
   // the lines are about the latest edition
   if (read.report) return showIssued(ctx, parts, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})

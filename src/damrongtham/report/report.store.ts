@@ -1,9 +1,14 @@
 // Each count is one statement, however many matters there are.
+
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Ability} from '../../platform/access/ability.ts'
 import {amongFew, visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
+import {translator} from '../../platform/messages/index.ts'
+import {unrecordedOf} from '../../platform/settings/index.ts'
+import type {Day} from '../../platform/thai/day.ts'
 import {matterSubject} from '../matter/matter.ts'
+import {centreRecords} from '../records-begin.store.ts'
 import type {Group, Period, PlaceGroup} from './report.ts'
 
 /** The matters that a reader knows of, or all of a province for the report that goes out in its name. */
@@ -92,3 +97,6 @@ export const endedIn = (db: Reader, provinceId: string, {from, until}: Period) =
     .where('closedOn', '>=', from)
     .where('closedOn', '<=', until)
     .execute()
+
+export const unrecordedIn = (db: Reader, {from, until}: Period, today: Day, t = translator('th')) =>
+  unrecordedOf(db, centreRecords, {from, until, today}, t)

@@ -11,7 +11,7 @@ import {takeLetterNumber} from '../letter-number.ts'
 import {listsOn} from '../lists.ts'
 import {titleOf} from './report.page.ts'
 import {reportForms} from './report.paper.ts'
-import {countMatters} from './report.store.ts'
+import {countMatters, unrecordedIn} from './report.store.ts'
 import {type Period, tableOf} from './report.ts'
 import {sentReportOf, sentReports} from './sent-report.store.ts'
 import {countsSent, fingerprint, hasEnded, periodKey, sentReportSubject} from './sent-report.ts'
@@ -27,6 +27,7 @@ type Sending = {seen: string | null; version: number; reason: string | null}
 export async function sendReport(work: Work, parts: Parts, unitId: string, period: Period, input: Sending) {
   work.require('keep', sentReportSubject, {unitId})
   if (!hasEnded(period, work.today)) throw conflict('centreReport.problem.notEnded')
+  if ((await unrecordedIn(work.db, period, work.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
   await lockProvince(work.db, unitId)
   const earlier = await sentReportOf(work.db, work.ability, period)
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')

@@ -1,6 +1,6 @@
 import {randomBytes} from 'node:crypto'
 import test from 'ava'
-import {fileContent, files, type NewFile, removeFile, storeFile} from '../../../src/platform/files/index.ts'
+import {attachAll, fileContent, files, type NewFile, removeFile, storeFile} from '../../../src/platform/files/index.ts'
 import {planJob, runJobs} from '../../../src/platform/jobs/index.ts'
 import type {Refusal} from '../../../src/platform/refusal.ts'
 import type {Parts} from '../../../src/platform/slice.ts'
@@ -33,6 +33,17 @@ test('a file comes back as it was stored, over many chunks, encrypted or not', a
     t.true(bytes.equals(await whole(parts, id)))
     const chunks = await parts.db.selectFrom('fileChunk').select('bytes').where('fileId', '=', id).execute()
     t.is(chunks.length, 3)
+  }
+})
+
+test('a file that is sent again is not stored twice, encrypted or not', async (t) => {
+  const parts = await testParts(t, {slices: [files]})
+  const {caller} = await person(parts)
+  const uploads = [{field: 'files', name: 'รายงาน.pdf', bytes: samples.pdf}]
+  for (const more of [{subjectId: 'plain'}, {subjectId: 'sealed', sealWith: parts.keys}]) {
+    const attach = () =>
+      inWork(parts, caller, (work) => attachAll(work, uploads, {subject: 'Paper', unitId: null, ...more}))
+    t.deepEqual([(await attach()).kept, await attach()], [1, {kept: 0, repeated: ['รายงาน.pdf']}])
   }
 })
 
