@@ -183,7 +183,6 @@ test('a matter about the governor goes to ป.ป.ช. under a number, and nobod
   t.regex(number ?? '', /\(ศดธ\.\)\/1$/)
   const paper = /<main[\s\S]*<\/main>/.exec((await officer.get(`${link.address}/print`)).text)?.[0] ?? ''
   t.regex(paper, /ลับ[\s\S]*เพื่อโปรดพิจารณา[\s\S]*หัวหน้าสำนักงานจังหวัด/)
-  t.is((await officer.get(`/dispatch/Link/${link.id}/letter`)).status, 409)
   t.notRegex(paper, /ปฏิบัติราชการแทน|ผู้ว่าราชการ/)
   for (const page of [link.address, `${link.address}/print`, `/decisions/${(await link.paper()).id}`])
     t.deepEqual(await statuses(page, governor), [404], page)

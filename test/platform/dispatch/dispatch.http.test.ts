@@ -212,6 +212,17 @@ test('a secret item is in no invitation, no minutes and no letter that go by mai
   t.is(forced.status, 409)
 })
 
+test('the letter of a matter that is closed to somebody does not go by mail', async (t) => {
+  const {parts, officer, sorted} = await linkOffice(t)
+  await withMail(t, parts)
+  const matter = await sorted()
+  const link = await matter.sent()
+  const href = (await papersOn(officer, link.address))[0]?.href ?? ''
+  const {version} = (await officer.getJson(`${matter.address}/concern`)).json().form
+  await officer.postJson(`${matter.address}/concern`, {named: ['governor'], version})
+  t.is((await officer.get(href)).status, 409)
+})
+
 test('a Service Link letter goes without its informant, and not at all once its matter is hidden', async (t) => {
   const {parts, officer, district, sorted} = await linkOffice(t)
   const smtp = await withMail(t, parts)
