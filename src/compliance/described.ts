@@ -22,6 +22,7 @@ export const lists: Record<string, DescribedList> = {
       missed: z
         .boolean()
         .describe('The outcome is `breached`, but only by a practice or a number of the office’s own.'),
+      outcomeName: z.enum([...outcomes, 'missed']).describe('The outcome as pages name it.'),
       rule: z.looseObject({id: text, title: text, href}),
       record: z.looseObject({subject: text, id: text, label: text, href: href.nullable()}),
       unit: z.looseObject({id, name: text}).nullable(),
