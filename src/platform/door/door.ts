@@ -1,4 +1,5 @@
 // Somebody without an account who follows what he sent, and the forms he is shown.
+import {z} from 'zod'
 import {nobody} from '../access/actor.ts'
 import type {CleanedUpload} from '../files/clean/index.ts'
 import {acceptedFiles} from '../files/index.ts'
@@ -6,6 +7,7 @@ import type {State} from '../http/context.ts'
 import {flag} from '../http/fields.ts'
 import {type FieldDefinition, formModel} from '../http/form.ts'
 import type {Given} from '../http/form-route.ts'
+import {readForm} from '../http/read-form.ts'
 import {refusedNotice} from '../identity/index.ts'
 import {newId} from '../ids.ts'
 import type {Translate} from '../messages/index.ts'
@@ -52,7 +54,7 @@ export const showsWriterField: FieldDefinition = {
 
 /** The files of somebody who must stay unknown, with what he is answered. Those that he says show him are not clean. */
 export function secretFiles(body: State['body'], sent: readonly CleanedUpload[]) {
-  const showsWriter = flag().catch(true).parse(body.showsWriter)
+  const {showsWriter} = readForm(z.object({showsWriter: flag()}), body)
   const files = sent.map((file) => ({...file, isClean: file.isClean && !showsWriter}))
   const values = {count: files.length, sealed: files.filter(({isClean}) => !isClean).length}
   return {files, said: {key: values.sealed > 0 ? 'publicReport.said.sealed' : 'door.said.files', values}}
