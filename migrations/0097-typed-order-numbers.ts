@@ -15,7 +15,8 @@ export async function up(db: AnyDatabase) {
     .execute()
   for (const step of steps) {
     const typed = String(step.letter).replace(/[๐-๙]/g, (digit) => String(digit.charCodeAt(0) - 0x0e50))
-    const [, number, typedYear] = /^(?:เลข)?(?:ที่)?\s*0*(\d{1,6})\s*(?:\/\s*(?:25)?(\d{2}))?$/.exec(typed) ?? []
+    const [, number, typedYear] =
+      /^(?:คำสั่ง(?:จังหวัด[ก-๎]*)?\s*)?(?:เลข)?(?:ที่)?\s*0*(\d{1,6})\s*(?:\/\s*(?:25)?(\d{2}))?$/.exec(typed) ?? []
     // an order with an effect on the file took its number from the register
     if (!number || JSON.parse(step.paper).form !== 'order' || JSON.parse(step.details).effect) continue
     const year = typedYear ? 2500 + Number(typedYear) : Number(step.day.slice(0, 4)) + 543

@@ -158,7 +158,7 @@ test('a typed number of an order is neither one that was given nor one that will
   const {minor, orders, officer, chief, governor} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const [second, third, fourth] = [await minor(), await minor(), await minor()]
-  for (const letter of ['1/2570', 'ที่ ๑/๒๕๗๐', '1', '9/2570'])
+  for (const letter of ['1/2570', 'ที่ ๑/๒๕๗๐', 'คำสั่งจังหวัดมุกดาหาร ที่ 1/2570', '1', '9/2570'])
     t.deepEqual(refusedAt(await second.send('discharged', {...innocent, letter})), ['letter'], letter)
   await second.send('discharged', {...innocent, letter: '2/2570'})
   await second.sign([chief, governor], {outcome: 'reject', words: 'แก้ถ้อยคำ'})

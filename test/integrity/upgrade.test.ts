@@ -29,9 +29,17 @@ for (const isChanged of [false, true])
     t.true((await orderedEntryIds(db, [note.entryId])).has(note.entryId))
   })
 
+test('a database from before there were dockets is upgraded', async (t) => {
+  await t.notThrowsAsync(upgraded(await releasedDatabase(t, 1)))
+})
+
 test('the register does not give a number that was typed on a stored order of a docket', async (t) => {
   const db = await releasedDatabase(t, 2)
-  await db.updateTable('docketStep').set({letter: 'ที่ ๑๙๐๐/๒๕๖๙'}).where('kind', '=', 'inquiry-ordered').execute()
+  await db
+    .updateTable('docketStep')
+    .set({letter: 'คำสั่งจังหวัด ที่ ๑๙๐๐/๒๕๖๙'})
+    .where('kind', '=', 'inquiry-ordered')
+    .execute()
   await db.updateTable('docketStep').set({letter: '1950/2569'}).where('kind', '=', 'reported-up').execute()
   await upgraded(db)
   const {unitId} = await db.selectFrom('docket').select('unitId').executeTakeFirstOrThrow()

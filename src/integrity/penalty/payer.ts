@@ -33,7 +33,7 @@ export const payerTold = stepKind({
       blocks: say.paragraphs(
         ended &&
           `ยกเลิกการ${ended.details.penalty}ตามคำสั่ง${citedAs(ended)} และให้คืนเงินที่หักไว้แล้ว${pay ? ' โดยหักกลบกับเงินตามคำสั่งใหม่' : ''}`,
-        pay && `ให้${order.details.penalty}${pay}`,
+        pay && `ให้${order.details.penalty} ${pay}`,
       ),
       closing: 'จึงเรียนมาเพื่อโปรดดำเนินการเบิกจ่ายให้เป็นไปตามคำสั่งต่อไป',
     }

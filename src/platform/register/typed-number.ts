@@ -13,7 +13,7 @@ import {readPaperNumber, registerYear, writtenNumber} from './register.ts'
 type TypedNumber = {text: string; on: Day; cited?: true}
 
 function runningNumber({text, on}: TypedNumber) {
-  const {number, year} = readPaperNumber(text)
+  const {number, year} = readPaperNumber(text.replace(/^(?:คำสั่ง|ประกาศ)(?:จังหวัด[ก-๎]*)?\s*/, ''))
   return /^\d{1,6}$/.test(number) ? {number: Number(number), year: year ?? registerYear(on)} : null
 }
 
