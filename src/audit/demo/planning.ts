@@ -163,7 +163,7 @@ async function onPaper(parts: Parts, year: number, day: Day): Promise<void> {
       matters: ['annual-audit-plan'],
       limit: 5_000_000_00,
       agencies: [],
-      orderNumber: `คำสั่งจังหวัดมุกดาหาร ที่ 2145/${year - 1}`,
+      orderNumber: `คำสั่งจังหวัดมุกดาหาร ที่ มห 2145/${year - 1}`,
       orderedOn: ordered,
       fromDay: ordered,
       toDay: addDays(ordered, 90),
