@@ -63,6 +63,24 @@ test('an order asks back before it raises 21,180 to 218,100, and the governor se
   t.is((await approve(governor, paper)).status, 303)
 })
 
+test('the form of an official replaces nothing that an order wrote, and still records a later change', async (t) => {
+  const {hr, official, inForce, file} = await hrDesk(t)
+  await inForce(raise, {toSalary: '30,000', ...confirmed})
+  const refused = async (typed: Record<string, string>) => {
+    const {status, text} = await correct(hr, official.id, typed)
+    return status === 422 && /ค่านี้เป็นไปตามคำสั่งที่ \S+ มีผลตั้งแต่ 10 ม\.ค\. 2570/.test(text)
+  }
+  t.true(await refused({salary: '31,000', salaryManner: 'correction'}))
+  t.true(await refused({salary: '31,000', salaryManner: 'change', salarySince: '10/1/2570'}))
+  t.true(await refused({salaryManner: 'correction', salarySince: '12/1/2570'}))
+  t.is((await file())?.salary, 30_000_00)
+  t.is(
+    (await correct(hr, official.id, {salary: '31,000', salaryManner: 'change', salarySince: '12/1/2570'})).status,
+    303,
+  )
+  t.is((await correct(hr, official.id, {salary: '31,500', salaryManner: 'correction'})).status, 303)
+})
+
 test('a paper from before the warnings, with an unusual salary, says so and must be proposed anew', async (t) => {
   const {parts, hr, as, official} = await hrDesk(t)
   const governor = await as({roles: ['governor']})

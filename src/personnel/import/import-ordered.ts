@@ -4,9 +4,9 @@ import type {Reader} from '../../platform/db/database.ts'
 import type {Message} from '../../platform/refusal.ts'
 import type {CellProblem} from '../../platform/table/reading.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {valuesGiven} from '../order/effect/effect.ts'
 import {type AppliedLine, appliedLinesOf} from '../order/list/list.store.ts'
 import {writtenOrder} from '../order/order.ts'
+import {orderBehind} from '../order/ordered-values.ts'
 import {headingOf} from '../workbook/columns.ts'
 import type {FieldChange} from './import.ts'
 import {nameOf, type PlannedRow} from './import-plan.ts'
@@ -37,21 +37,6 @@ export async function refuseOrdered(
 /** The first day of the post is an order's too: with another one, the order's own dated row would be replaced. */
 const isOrders = (change: FieldChange): boolean =>
   moves([change]) || (change.field === 'positionSince' && change.before !== null)
-
-/**
- * The order that gave the present value, if nobody has changed it since. `lines` are the latest first. A secondment
- * that has ended gave back the value from before, so it only forbids a return to what it said.
- */
-function orderBehind({field, before, after}: FieldChange, lines: readonly AppliedLine[]): AppliedLine | null {
-  for (const line of lines) {
-    const given = valuesGiven(line, line.effectiveOn)[field]
-    if (given === undefined) continue
-    if (given === before) return line
-    if (line.action !== 'second') return null
-    if (given === after) return line
-  }
-  return null
-}
 
 function problemsAt(row: number, change: FieldChange, order: AppliedLine, namesOf: UnitNames): CellProblem[] {
   const day = order.effectiveOn

@@ -9,13 +9,14 @@ import type {Keys} from '../../platform/secrets.ts'
 import {formatNationalId} from '../../platform/thai/national-id.ts'
 import type {Work} from '../../platform/work.ts'
 import {educationOfForm} from '../entry/education.ts'
+import {orderedProblems} from '../order/ordered-values.ts'
 import {positionsNamed} from '../position/position-link.store.ts'
 import {keepsPost, kindAndNumber} from '../position/position-link.ts'
 import {postProblems} from '../position/post-to-fill.ts'
 import {lockProvince, visibleUnit} from '../unit/unit.store.ts'
 import type {OfficialRead} from '../workbook/reading.ts'
 import {
-  type AskedOfKinds,
+  askedOfKinds,
   askedSchema,
   type Body,
   type Correction,
@@ -105,17 +106,12 @@ async function plan(work: Work, keys: Keys, row: OfficialRow, body: Body) {
   const change = planCorrection(sent, unread)
   if (!isConfirmed(body)) problems.push(...askBack(unusualValues(row, values, work.today)))
   if ('problems' in change) return {problems: [...problems, ...change.problems], change: null}
+  problems.push(...(await orderedProblems(work.db, row, rows, change.steps)))
   problems.push(...(await fillingProblems(work, row, change.steps)))
   const changed = withNationalId(change, row, values.nationalId, keys)
   if (Object.keys(changed.after).length > 0) return {problems, change: changed}
   return {problems: [{field: '', message: {key: 'official.form.nothingChanged'}}], change: null}
 }
-
-const askedOfKinds = (asked: ReturnType<typeof askedSchema.parse>): AskedOfKinds => ({
-  posting: {manner: asked.postingManner, since: asked.postingSince},
-  salary: {manner: asked.salaryManner, since: asked.salarySince},
-  status: {manner: asked.statusManner, since: asked.statusSince},
-})
 
 function withNationalId(change: Correction, row: OfficialRow, nationalId: string | null, keys: Keys): Correction {
   if (nationalId === null || nationalIdIndex(keys, nationalId) === row.nationalIdIndex) return change

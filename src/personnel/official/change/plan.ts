@@ -7,9 +7,15 @@ import {datedKinds, fieldsChanged, fieldsOfKind} from '../official-correction.ts
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
 import {derivedAnew, derivedOf, type OfficialRow, type OfficialValues, postingFields} from '../official-row.ts'
 import type {FormRead} from './form.ts'
-import {type Asked, planStep, type Step} from './step.ts'
+import {type Asked, type askedSchema, planStep, type Step} from './step.ts'
 
 export type AskedOfKinds = Record<DatedKind, Asked>
+
+export const askedOfKinds = (asked: ReturnType<typeof askedSchema.parse>): AskedOfKinds => ({
+  posting: {manner: asked.postingManner, since: asked.postingSince},
+  salary: {manner: asked.salaryManner, since: asked.salarySince},
+  status: {manner: asked.statusManner, since: asked.statusSince},
+})
 
 export type Correction = {
   /** Today's row with its new values. Only the caller, who has the keys, can change the national id. */

@@ -10,41 +10,15 @@ import {leftService} from '../../official/official-status.ts'
 import {levelBelongsTo} from '../../position/position-level.ts'
 import {actingProblems} from '../acting/acting.actions.ts'
 import {postProblems} from '../line/line.posts.store.ts'
+import {valuesGiven} from '../line-values.ts'
 import {type LatestDays, latestDays, linesOf, officialsByIds, orderById} from '../order.store.ts'
-import {
-  givesPower,
-  kindsOfAction,
-  kindsWritten,
-  type LineProblem,
-  type OrderAction,
-  statusAfter,
-  undoes,
-} from '../order.ts'
+import {givesPower, kindsWritten, type LineProblem, type OrderAction, undoes} from '../order.ts'
 import {renewalProblems} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {transferQuestions} from '../transfer/transfer.store.ts'
 import {restingOn} from './effect.undo.actions.ts'
 
 type Values = OfficialValues & {positionId: string | null}
-
-/** The values that a line itself gives. What it leaves open is not among them. */
-export function valuesGiven(line: OrderLineTable, on: Day): Partial<OfficialValues> {
-  const {action, toUnitId, toSalary} = line
-  const isPosting = kindsOfAction[action].includes('posting')
-  // somebody who is seconded keeps his post, but works at another unit
-  const keepsPost = !isPosting || action === 'second'
-  const given = {
-    status: statusAfter[action] ?? null,
-    salary: action === 'second' ? null : toSalary,
-    unitId: isPosting ? toUnitId : null,
-    positionNumber: keepsPost ? null : line.toPositionNumber,
-    positionTitle: keepsPost ? null : line.toPositionTitle,
-    positionType: keepsPost ? null : line.toPositionType,
-    positionLevel: keepsPost ? null : line.toPositionLevel,
-    positionSince: keepsPost ? null : on,
-  }
-  return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null))
-}
 
 /** The values of the official from the day of the order on. What the line leaves open stays as it is. */
 export function valuesAfter(line: OrderLineTable, row: OfficialRow, on: Day): Values {
