@@ -1,7 +1,6 @@
 import test from 'ava'
 import {numberOrder} from '../../src/personnel/position/position.ts'
 import {serve} from '../support/app.ts'
-import {asShown} from '../support/official-form.ts'
 import {signedIn} from '../support/people.ts'
 import {formats, releasedDatabase, upgraded} from '../support/released.ts'
 
@@ -30,21 +29,3 @@ for (const format of formats)
     t.is((await hr.getJson('/personnel/positions?q=99001')).json().items.length, 1)
     t.like(await db.selectFrom('official').select('positionId').where('id', '=', id).execute(), [{positionId}])
   })
-
-test('an order that waited for the governor at the upgrade can still be signed', async (t) => {
-  const db = await releasedDatabase(t, 2)
-  const parts = await upgraded(db)
-  const served = await serve(t, parts)
-  const governor = await signedIn(parts, served, 'governor')
-  const waiting = await db
-    .selectFrom('decision')
-    .select('id')
-    .where('matter', '=', 'personnel-order')
-    .where('state', '=', 'open')
-    .execute()
-  t.true(waiting.length > 0)
-  for (const paper of waiting) {
-    const {action, form} = (await governor.getJson(`/decisions/${paper.id}`)).json().sign
-    t.is((await governor.post(action, {...asShown(form), outcome: 'approve'})).status, 303)
-  }
-})

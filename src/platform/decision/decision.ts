@@ -80,6 +80,15 @@ export const hashOf = ({title, amount, document}: Frozen): string =>
     .update(JSON.stringify([title, amount, document]))
     .digest('hex')
 
+/**
+ * Whether two papers differ at most in spaces before Thai words. Those carry no meaning, and versions of the program set
+ * them differently: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
+ */
+export const readsTheSame = (one: Frozen, other: Frozen): boolean => unspaced(one) === unspaced(other)
+
+const unspaced = ({title, amount, document}: Frozen): string =>
+  JSON.stringify([title, amount, document]).replace(/ (?=[ก-ฮเ-ไ])/g, '')
+
 export const contentOf = ({content}: Pick<DecisionTable, 'content'>): PaperDocument =>
   JSON.parse(content) as PaperDocument
 

@@ -5,7 +5,7 @@ import type {Parts} from '../slice.ts'
 import type {Day} from '../thai/day.ts'
 import type {Work} from '../work.ts'
 import {dropSteps, insertSteps, updateDecision, updateStep} from './decision.store.ts'
-import {contentOf, currentRound, hashOf, namesOf, paperKind, type Signature, wentOut} from './decision.ts'
+import {contentOf, currentRound, hashOf, namesOf, paperKind, readsTheSame, type Signature, wentOut} from './decision.ts'
 import type {Entitled} from './entitled.ts'
 import {officeNames} from './office-names.ts'
 import type {Ending} from './paper.ts'
@@ -86,7 +86,7 @@ async function assertUnchanged(work: Work, parts: Parts, decision: DecisionTable
   const kind = await paperKind(parts.slices, decision.matter)
   const now = await kind.draw(work.db, decision.subjectId, namesOf(decision))
   const frozen = {...decision, document: contentOf(decision)}
-  if (!now || [frozen, now].some((paper) => hashOf(paper) !== decision.contentHash))
+  if (!now || hashOf(frozen) !== decision.contentHash || !readsTheSame(frozen, now))
     throw conflict('decision.problem.changedSince')
 }
 
