@@ -154,6 +154,27 @@ test('a reduction that is lowered to a reprimand gives the salary back from its 
   t.regex(paper, /ลงโทษภาคทัณฑ์ นายผิด วินัยจริง ตั้งแต่วันที่ 15 มกราคม/)
 })
 
+test('a cut that an appeal lowers gets no higher rate', async (t) => {
+  const {take, send} = await (await decidingOffice(t)).minor()
+  await take('penalty-ordered', {...cut, cutPercent: '2'})
+  await take('appealed')
+  await take('appeal-decided', {...ruling, outcome: 'reduced', penalty: cut.penalty})
+  for (const cutPercent of ['4', '2'])
+    t.deepEqual(refusedAt(await send('penalty-ordered', {...cut, cutPercent})), ['cutPercent'])
+  await take('penalty-ordered', {...cut, cutMonths: '1'})
+})
+
+test('a cut whose rate is raised from above runs from the month of the new order', async (t) => {
+  const {minor, parts, head, notesAddress} = await decidingOffice(t)
+  const {take} = await minor()
+  await take('penalty-ordered', {...cut, cutPercent: '2'})
+  await take('reported-up', {to: 'ministry-subcommittee'})
+  Object.assign(parts.clock, clockOn('2027-06-10'))
+  await take('superior-answered', {letter: 'มท 1/2570', answer: 'penalty', penalty: cut.penalty})
+  await take('penalty-ordered', cut)
+  t.regex((await head.getJson(notesAddress)).json().items[0].beside, /มิถุนายน 2570 ถึงเดือนสิงหาคม 2570/)
+})
+
 test('a typed number of an order is neither one that was given nor one that will be', async (t) => {
   const {minor, orders, officer, chief, governor} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
@@ -171,6 +192,16 @@ test('a typed number of an order is neither one that was given nor one that will
   t.is((await officer.postJson(number, {letter: '3/2570'})).status, 200)
   await fourth.take('penalty-ordered', cut)
   t.is((await orders()).at(-1)?.number, '4')
+})
+
+test('a number that the office gave on paper is typed once it is reserved, as its refusal says', async (t) => {
+  const {minor, parts, head} = await decidingOffice(t)
+  await (await minor()).take('penalty-ordered', cut)
+  const {send, take} = await minor()
+  t.regex((await send('discharged', {...innocent, letter: '7/2570'})).text, /จองเลขถึง 7\/2570/)
+  const {registerId} = await parts.db.selectFrom('registerNumber').select('registerId').executeTakeFirstOrThrow()
+  await head.postJson(`/registers/${registerId}/reservations`, {count: '6', label: 'ออกเลขในสมุดแล้ว'})
+  await take('discharged', {...innocent, letter: '7/2570'})
 })
 
 test('a numbered paper is not numbered again', async (t) => {

@@ -1,7 +1,7 @@
 // Where one accused stands once his case is ripe: the decision, what others have ruled on it, and what is left to do.
 import type {Day} from '../../platform/thai/day.ts'
 import {awaitsDecision, isSerious, leftOn, needsResolution} from '../branch/basis.ts'
-import {type Penalty, penalties} from '../docket/details.ts'
+import {type Details, type Penalty, penalties} from '../docket/details.ts'
 import {isEnd} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
 import {all, ever, last, stateOf, stepsOf, type Whose} from '../docket/standing.ts'
@@ -68,13 +68,20 @@ export function owedToRuling(whose: Whose): 'penalty-ordered' | 'penalty-cancell
   return penaltyOf(whose) ? 'penalty-cancelled' : ruling.anew ? 'anew' : null
 }
 
+type Terms = Pick<Details['penalty-ordered'], 'penalty' | 'cutPercent' | 'cutMonths'>
+
+const rateOf = ({cutPercent, cutMonths}: Terms): number => (cutPercent ?? 0) * (cutMonths ?? 1)
+
+/** Above zero if the first is the heavier. Two cuts or two reductions are compared by what they take. */
+export const compareTerms = (one: Terms, other: Terms): number =>
+  penalties.indexOf(one.penalty) - penalties.indexOf(other.penalty) || rateOf(one) - rateOf(other)
+
 /** The day of the first order, where a ruling lowers its penalty to this one. A heavier one never counts backwards. */
-export function loweredSince(whose: Whose, penalty: Penalty): Day | undefined {
+export function loweredSince(whose: Whose, terms: Terms): Day | undefined {
   const old = penaltyOf(whose)
   const ruling = lastRuling(whose)?.step
   if (!old || !ruling || (ruling.kind === 'appeal-decided' && ruling.details.outcome === 'increased')) return undefined
-  const isHeavier = penalties.indexOf(penalty) > penalties.indexOf(old.details.penalty)
-  return isHeavier ? undefined : (old.details.since ?? old.onDay)
+  return compareTerms(terms, old.details) > 0 ? undefined : (old.details.since ?? old.onDay)
 }
 
 /** The latest order, if it begins or ends a cut or a reduction and the payer has not been told. */

@@ -11,7 +11,17 @@ import {ever, last} from '../docket/standing.ts'
 import {resolutionProblems, resolvedPenalty} from '../resolution/resolved-penalty.ts'
 import * as ask from '../step/ask.ts'
 import {type At, type Draft, type Now, stepKind} from '../step/step.ts'
-import {isGrave, isRipe, isSpared, lastRuling, loweredSince, owedToRuling, penaltiesFor, penaltyOf} from './course.ts'
+import {
+  compareTerms,
+  isGrave,
+  isRipe,
+  isSpared,
+  lastRuling,
+  loweredSince,
+  owedToRuling,
+  penaltiesFor,
+  penaltyOf,
+} from './course.ts'
 import {cutOf} from './cut.ts'
 import * as filing from './filing.ts'
 import {numbersOn} from './numbers.ts'
@@ -52,6 +62,15 @@ async function sectionProblems(at: At, {section, serious}: Details['penalty-orde
   return message ? [{field: 'section', message}] : []
 }
 
+/** A ruling names only the penalty, so a cut that it lowers is lowered by the rate that the officer chooses. */
+function rateProblems(at: At, details: Details['penalty-ordered']): Problem[] {
+  const old = penaltyOf(at)?.details
+  const ruling = lastRuling(at)?.step
+  const isReduced = ruling?.kind === 'appeal-decided' && ruling.details.outcome === 'reduced'
+  if (!old || !isReduced || compareTerms(details, old) < 0) return []
+  return [problemAt('cutPercent', 'notLower', {was: penaltyWords(old)})]
+}
+
 /** A penalty that is lowered is worked out from the salary of the first order's day. */
 async function salaryOf(at: At, since: Day | undefined): Promise<number | null> {
   const earlier = since && penaltyOf(at)?.details.salary
@@ -82,7 +101,7 @@ async function asks(at: At) {
   const help = `penalty.penalty-ordered.${choices.length === 1 ? 'bound' : 'free'}`
   const isSlight = choices.includes('ภาคทัณฑ์') && choices.length > 1
   const serious = choices.some(isGrave)
-  const isLowered = choices.some((each) => loweredSince(at, each))
+  const isLowered = choices.some((penalty) => loweredSince(at, {penalty, cutPercent: null, cutMonths: null}))
   const suggestions = await listedSections(at, serious)
   const more = {
     ...(isSlight && {leniency: ask.optionalOne(ask.worded('penalty.leniency', ['slight', 'mitigated']))}),
@@ -118,7 +137,7 @@ const orderOf = ({penalty, cutAMonth, cutMonths, effect}: Details['penalty-order
 
 async function problems(at: At, {details, onDay}: Draft<'penalty-ordered'>): Promise<Problem[]> {
   const {penalty, salary, since} = details
-  if (!permitted(at).includes(penalty) || since !== loweredSince(at, penalty))
+  if (!permitted(at).includes(penalty) || since !== loweredSince(at, details))
     return [{field: '', message: {key: 'docket.problem.overtaken'}}]
   const plan = await filing.planOf(at, onDay, orderOf(details))
   if (!owedToRuling(at)) {
@@ -161,7 +180,7 @@ export const penaltyOrdered = stepKind({
     const leniency = needed('leniency', penalty === 'ภาคทัณฑ์' && 'leniency' in given, given.leniency)
     const cutPercent = Number(needed('cutPercent', isMoney(penalty), given.cutPercent)) || null
     const cutMonths = Number(needed('cutMonths', penalty === 'ตัดเงินเดือน', given.cutMonths)) || null
-    const since = loweredSince(at, penalty)
+    const since = loweredSince(at, {penalty, cutPercent, cutMonths})
     const salary = needed('salary', isMoney(penalty), (await salaryOf(at, since)) ?? given.salary)
     const {percents, step} = await numbersOn(at, at.today)
     if (isMoney(penalty) && cutPercent && !percents[penalty].includes(cutPercent))
@@ -178,7 +197,11 @@ export const penaltyOrdered = stepKind({
     const money = {salary, cutPercent, cutMonths, cutAMonth}
     return {penalty, serious: isGrave(penalty), section, ...money, ...links, effect, ...(leniency && {leniency})}
   },
-  problems: async (at, draft) => [...(await sectionProblems(at, draft.details)), ...(await problems(at, draft))],
+  problems: async (at, draft) => [
+    ...(await sectionProblems(at, draft.details)),
+    ...rateProblems(at, draft.details),
+    ...(await problems(at, draft)),
+  ],
   says(_at, {details}, answers) {
     const amount = amountWords(details)
     return amount ? [...answers, {label: 'penalty.amount', value: amount}] : answers
