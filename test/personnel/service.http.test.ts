@@ -27,7 +27,11 @@ async function veteran(t: ExecutionContext, more: Fields = {}) {
     const careers = await careersFor(desk.parts.db, (await consoleCaller(desk.parts)).ability)
     return careers.find((each) => each.id === id) as Career
   }
-  return {becomes, certificate, years, career}
+  async function leavingDays(): Promise<string[]> {
+    const [{days}, {facts}] = await Promise.all([desk.page(address), desk.page(`${address}/record`)])
+    return [days.at(-1).value, facts.at(-1).value]
+  }
+  return {becomes, certificate, years, career, leavingDays}
 }
 
 test('entered 2550, left 2565, back 2570: certificate and file count the two periods', async (t) => {
@@ -42,6 +46,14 @@ test('entered 2550, left 2565, back 2570: certificate and file count the two per
   )
   t.deepEqual(await years(), ['รวม 15 ปี ไม่นับช่วงที่พ้นจากราชการ', 'รวม 5 ปี ไม่นับช่วงที่พ้นจากราชการ'])
   t.deepEqual(await years('?asOf=1/1/2562'), ['12 ปีแล้ว', '2 ปีแล้ว'])
+})
+
+test('file and printed record give the day on which somebody left, not that of a retirement to come', async (t) => {
+  const {becomes, leavingDays} = await veteran(t)
+  await becomes(left, '1/1/2565')
+  t.deepEqual(await leavingDays(), ['1 ม.ค. 2565', '1 มกราคม พ.ศ. 2565'])
+  await becomes(atWork, '1/1/2570')
+  t.deepEqual(await leavingDays(), ['1 ต.ค. 2580', '1 ตุลาคม พ.ศ. 2580'])
 })
 
 test('a period whose last day is not known is neither certified as unbroken nor counted', async (t) => {

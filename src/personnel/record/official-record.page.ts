@@ -11,6 +11,7 @@ import {besideOf, daysOf, whatOf} from '../entry/entry-words.ts'
 import type {OfficialFile} from '../official/file/index.ts'
 import {datedThen, officialThen} from '../official/moment/moment.file.ts'
 import {officialAddress, postName} from '../official/official.ts'
+import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
 import {addressOf} from '../position/position-list.ts'
 
 /** Official papers are in Thai for every reader. */
@@ -36,6 +37,7 @@ export function recordPaper({file, moment, today, orders, keeper}: RecordRead) {
   const address = officialAddress(row.id)
   const listed = (kind: string) => rowsOf(file.entries, kind, at)
   const degrees = listed('education')
+  const gone = lastingBreak(breaksInFile(file.row.enteredOn, datedThen(file.rows, at).status))
   return {
     title: t('official.paper.title', {name}),
     crumbs: [],
@@ -54,7 +56,7 @@ export function recordPaper({file, moment, today, orders, keeper}: RecordRead) {
       {label: t('official.field.personnelType'), value: row.personnelType},
       {label: t('official.field.unitId'), value: file.directory.get(row.unitId)?.label ?? ''},
       {label: t('official.field.status'), value: row.status},
-      {label: t('official.field.retiresOn'), value: day(file.row.retiresOn)},
+      {label: t('official.field.retiresOn'), value: day(gone ? gone.from : file.row.retiresOn)},
     ],
     education: degrees.length > 0 || moment ? degrees : typedEducation(file.row.education),
     training: listed('training'),

@@ -5,7 +5,7 @@ import {formatDay} from '../../../platform/thai/buddhist-date.ts'
 import type {Day} from '../../../platform/thai/day.ts'
 import type {StatusRow} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {type Break, breaksInFile, breaksSince, countedFrom, monthsBetween} from '../tenure/index.ts'
+import {type Break, breaksInFile, breaksSince, countedFrom, lastingBreak, monthsBetween} from '../tenure/index.ts'
 
 export type Fact = {label: string; value: string | null; href: string | null; note: string | null}
 
@@ -38,8 +38,11 @@ export function daysOf(
   const {positionSince} = row
   if (may('positionSince'))
     facts.push(dayFact('positionSince', positionSince, positionSince && since(positionSince), words))
-  if (may('retiresOn') && row.retiresOn !== null)
-    facts.push(dayFact('retiresOn', row.retiresOn, leftOf(row.retiresOn, today, t), words))
+  if (may('retiresOn') && row.retiresOn !== null) {
+    const gone = lastingBreak(breaks)
+    const note = gone ? null : leftOf(row.retiresOn, today, t)
+    facts.push(dayFact('retiresOn', gone ? gone.from : row.retiresOn, note, words))
+  }
   return facts
 }
 

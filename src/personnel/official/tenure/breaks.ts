@@ -24,6 +24,9 @@ export const breaksInFile = (
   rows: readonly (Status & {supersededAt: string | null; pending: number})[],
 ) => breaksOf(enteredOn, rows.filter(({supersededAt, pending}) => supersededAt === null && pending === 0).reverse())
 
+/** The break of somebody who has left and not come back. */
+export const lastingBreak = (breaks: readonly Break[]): Break | undefined => breaks.find(({backOn}) => backOn === null)
+
 export const breaksSince = (since: Day, breaks: readonly Break[]): Break[] =>
   breaks.filter(({backOn}) => backOn === null || backOn > since)
 
