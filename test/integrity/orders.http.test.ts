@@ -47,6 +47,14 @@ test('the secretary says which penalty was resolved where the words name two', a
   t.deepEqual(refusedAt(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
 })
 
+test('a cut takes no more than the rate and months that were resolved', async (t) => {
+  const {room, item, send, take} = await inRoom(t)
+  await room.resolve(item, {text: 'ให้ลงโทษตัดเงินเดือนร้อยละ ๒ เป็นเวลา ๑ เดือน'})
+  await take('resolved', {guilt: 'minor'})
+  t.deepEqual(refusedAt(await send('penalty-ordered', cut)), ['cutPercent', 'cutMonths'])
+  await take('penalty-ordered', {...cut, cutPercent: '2', cutMonths: '1'})
+})
+
 test('the governor is warned of a resolution that names no penalty', async (t) => {
   const {room, item, send, take, signersPage} = await inRoom(t)
   await room.resolve(item, {text: 'เห็นชอบตามที่เสนอ'})

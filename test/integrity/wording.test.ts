@@ -8,6 +8,7 @@ import {
   withPenalty,
 } from '../../src/committee/resolution/penalty.ts'
 import {sectionsIn} from '../../src/integrity/penalty/offence.ts'
+import {highestRateIn} from '../../src/integrity/resolution/resolved-penalty.ts'
 
 const runs = {seed: 2570, numRuns: 300}
 
@@ -28,6 +29,22 @@ test('a penalty that the secretary may choose is the one that is read from the s
   const property = fc.property(words, fc.constantFrom(...penaltyChoices), (pieces, chosen) => {
     const text = pieces.join('')
     return penaltyProblems(text, chosen).length > 0 || penaltiesIn(withPenalty(text, chosen)).join() === chosen
+  })
+  t.notThrows(() => fc.assert(property, runs))
+})
+
+test('the rate of a cut is the highest that follows its name', (t) => {
+  t.deepEqual(highestRateIn('ขาดราชการ 1 เดือน ให้ตัดเงินเดือนสามเดือน'), {cutPercent: 0, cutMonths: 0})
+  const rates = fc.array(fc.tuple(fc.integer({min: 1, max: 20}), fc.integer({min: 1, max: 12})), {minLength: 1})
+  const property = fc.property(rates, fc.constantFrom('', ' '), fc.boolean(), (named, gap, isSign) => {
+    const terms = named.map(
+      ([percent, months]) => `${isSign ? `${percent}${gap}%` : `ร้อยละ${gap}${percent}`} ${months}${gap}เดือน`,
+    )
+    const {cutPercent, cutMonths} = highestRateIn(`ตัดเงินเดือน${terms.join(' หรือ')}`)
+    return (
+      cutPercent === Math.max(...named.map(([percent]) => percent)) &&
+      cutMonths === Math.max(...named.map(([, months]) => months))
+    )
   })
   t.notThrows(() => fc.assert(property, runs))
 })

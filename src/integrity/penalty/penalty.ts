@@ -8,7 +8,7 @@ import {act} from '../acts.ts'
 import {basisOf, findingOf, isSerious, isUncharged, leftOn, opinionOf} from '../branch/basis.ts'
 import type {Details, Effect, Penalty} from '../docket/details.ts'
 import {ever, last} from '../docket/standing.ts'
-import {resolutionProblems, resolvedPenalty} from '../resolution/resolved-penalty.ts'
+import {resolutionProblems, resolvedPenalty, resolvedRateProblems} from '../resolution/resolved-penalty.ts'
 import * as ask from '../step/ask.ts'
 import {type At, type Draft, type Now, stepKind} from '../step/step.ts'
 import {
@@ -142,7 +142,7 @@ async function problems(at: At, {details, onDay}: Draft<'penalty-ordered'>): Pro
   const plan = await filing.planOf(at, onDay, orderOf(details))
   if (!owedToRuling(at)) {
     const [lastDay, resolvedOn] = [await lastDayAfterLeaving(at), last(at, 'resolved')?.onDay ?? '']
-    const misread = resolutionProblems(at)
+    const misread = [...resolutionProblems(at), ...resolvedRateProblems(at, details)]
     if (misread.length > 0) return misread
     if (plan?.hasLeft && leftOn(at) === null) return [problemAt('', 'leftUnrecorded')]
     if (lastDay !== null && onDay > lastDay) return [problemAt('', 'lapsed', {day: lastDay})]

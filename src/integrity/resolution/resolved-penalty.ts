@@ -1,7 +1,8 @@
 // The words of the resolution decide the penalty. What the officer recorded counts only as far as they leave a choice.
 import {noPenalty, penaltiesIn} from '../../committee/index.ts'
 import type {Problem} from '../../platform/refusal.ts'
-import {type Penalty, penalties} from '../docket/details.ts'
+import {arabicDigits} from '../../platform/thai/digits.ts'
+import {type Details, type Penalty, penalties} from '../docket/details.ts'
 import {last, type Whose} from '../docket/standing.ts'
 import {isGrave} from '../penalty/course.ts'
 import {groundsWords} from '../penalty/wording.ts'
@@ -27,6 +28,21 @@ export const resolutionProblems = (whose: Whose): Problem[] =>
   !last(whose, 'resolved') || penaltiesResolved(whose).includes(resolvedPenalty(whose))
     ? []
     : [{field: '', message: {key: 'verdict.problem.misread'}}]
+
+/** The highest percent and months that the words give a cut or a reduction, in figures; zero where they give none. */
+export function highestRateIn(words: string): {cutPercent: number; cutMonths: number} {
+  const [terms = ''] = /(?:ตัด|ลด)\s*เงินเดือน.*/s.exec(arabicDigits(words)) ?? []
+  const highest = (pattern: RegExp) => Math.max(0, ...(terms.match(pattern) ?? []).map(Number))
+  return {cutPercent: highest(/(?<=ร้อยละ ?)\d+|\d+(?= ?%)/g), cutMonths: highest(/\d+(?= ?เดือน)/g)}
+}
+
+/** Only a higher rate is refused, because the words may also quote a proposal that the committee lowered. */
+export function resolvedRateProblems(whose: Whose, details: Details['penalty-ordered']): Problem[] {
+  const resolved = highestRateIn(carriedFor(whose)?.words ?? '')
+  return (['cutPercent', 'cutMonths'] as const)
+    .filter((field) => resolved[field] > 0 && (details[field] ?? 0) > resolved[field])
+    .map((field) => ({field, message: {key: 'penalty.problem.aboveResolved', values: {resolved: resolved[field]}}}))
+}
 
 /** The resolution as those who sign the order read it; nothing where there is none. */
 export function resolutionForSigner(now: Now): {forSigner?: string} {
