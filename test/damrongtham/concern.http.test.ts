@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '../../src/compliance/index.ts'
+import {disposableMatters} from '../../src/damrongtham/disposal/matters.store.ts'
 import type {Role} from '../../src/platform/access/actor.ts'
 import type {Office} from '../../src/platform/access/mandate.ts'
 import {newId} from '../../src/platform/ids.ts'
@@ -164,6 +165,41 @@ test('joining opens no barred matter through the other, and parting does not ope
   for (const each of [barred, third]) await take(each, 'parting', {reason: 'คนละเรื่อง'})
   t.deepEqual(await seen(lead, barred, third), [[404], [404], [200]])
   t.deepEqual(await seen(await enter({about: '2/2570'})), [[404]])
+})
+
+test('a joined matter stays closed when it is withdrawn, or parted with what its petitioner was told', async (t) => {
+  const {enter, take, head, officer, governor, statuses} = await office(t)
+  const lead = await enter({named: ['governor']})
+  const withdrawn = await enter({named: ['nobody']})
+  const parted = await enter({named: ['nobody']})
+  await take(lead, 'sorting', ours)
+  await take(lead, 'joining', {ids: [withdrawn.id, parted.id]})
+  await take(withdrawn, 'closing', {outcome: 'withdrawn'}, head)
+  await take(lead, 'telling', {what: 'progress', way: 'in-person', words: 'ส่งเรื่องผู้ว่าฯ ไป ป.ป.ช. แล้ว'})
+  await take(parted, 'parting', {reason: 'คนละเรื่อง'})
+  const seen = await Promise.all([withdrawn, parted].map(({address}) => statuses(address, governor, officer)))
+  t.deepEqual(seen.flat(), [404, 200, 404, 200])
+})
+
+test('what remains of a destroyed matter is not opened to the governor whom it concerned', async (t) => {
+  const {enter, bySystem, officer, governor, statuses} = await office(t)
+  const barred = await enter({named: ['governor']})
+  const other = await enter({named: ['nobody']})
+  for (const {id} of [barred, other]) await bySystem((work) => disposableMatters.destroy(work, id))
+  t.deepEqual(await statuses(barred.address, governor, officer), [404, 200])
+  t.deepEqual(await statuses(other.address, governor), [200])
+})
+
+test('a reminder is not prepared for the signature of somebody whom the matter concerns', async (t) => {
+  const {sorted, take, night, officer} = await office(t)
+  const matter = await sorted()
+  const link = await matter.sent()
+  await take(matter, 'concern', {named: ['head-of-office', 'governor']})
+  await night('2027-02-26')
+  const {text} = await officer.get(`${link.address}/reminders/1`)
+  const signature = /ขอแสดงความนับถือ[\s\S]*?<\/div>/.exec(text)?.[0] ?? ''
+  t.regex(signature, /ตำแหน่ง \.{10}/)
+  t.notRegex(signature, /หัวหน้าสำนักงานจังหวัด|ผู้ว่าราชการ/)
 })
 
 test("the centre's own people are shut out too, as long as somebody remains who can end the matter", async (t) => {

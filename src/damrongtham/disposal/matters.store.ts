@@ -8,6 +8,7 @@ import type {Disposable} from '../../platform/disposal/disposable.ts'
 import {wipe} from '../../platform/disposal/wipe.store.ts'
 import {idsOf} from '../../platform/ids.ts'
 import type {Work} from '../../platform/work.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {visitSubject} from '../field/visit.ts'
 import {entrySubject, linkSubject} from '../link/link.ts'
@@ -73,6 +74,8 @@ async function destroy(work: Work, id: string): Promise<void> {
   const {db} = work
   const {ids} = (await groups(db))(id)
   const rows = await rowsOf(db, ids)
+  // bars name people and are destroyed too, so what remains is kept from all who are above the centre
+  const readers = (await barsOf(db, id)).length > 0 ? {centreOnly: 1} : {}
   await wipe(work, {
     [matterSubject]: ids,
     [petitionerSubject]: ids,
@@ -100,7 +103,7 @@ async function destroy(work: Work, id: string): Promise<void> {
       .where('id', '=', petitioner.id)
       .execute()
   const emptied = {title: thai('disposal.placeholder'), what: '', searchText: '', spot: null, destroyedOn: work.today}
-  for (const matter of rows.matters) await matters.update(work, matter, emptied)
+  for (const matter of rows.matters) await matters.update(work, matter, {...emptied, ...readers})
 }
 
 /** What the centre has left of a matter that it handed over goes with the docket, which has waited for it (`takes`). */

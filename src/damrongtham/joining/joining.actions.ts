@@ -10,6 +10,8 @@ import {readForm} from '../../platform/http/read-form.ts'
 import {conflict, invalid, invalidField, type Problem} from '../../platform/refusal.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
 import type {Work} from '../../platform/work.ts'
+import {addBars} from '../concern/concern.actions.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {disputeIds} from '../consumer/consumer.store.ts'
 import {numbered} from '../list/list.store.ts'
 import {readNumber} from '../list/list.ts'
@@ -105,7 +107,10 @@ export async function partMatter(work: Work, id: string, body: Body): Promise<vo
 
 /** A locked matter goes on where it stood: with the centre if it had been sorted, and without the result of the others. */
 export async function standAlone(work: Work, matter: MatterTable, more: {reason?: string} = {}): Promise<void> {
-  const wasSorted = (await notesOf(work.db, matter.id)).some(({kind}) => kind === 'sorted')
+  const notes = await notesOf(work.db, matter.id)
+  const wasSorted = notes.some(({kind}) => kind === 'sorted')
+  // what its petitioner was told may be about the leading matter, and stays with it
+  if (notes.some(({kind}) => kind === 'told')) await addBars(work, matter, await barsOf(work.db, matter.id))
   await lapseResultsOf(work, matter.id)
   await matters.change(work, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
 }

@@ -29,7 +29,7 @@ async function frameOf(parts: Parts, db: Reader, link: LinkTable, signed: string
   const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, parts.clock.today())
   const lines: string[] = signed
     ? JSON.parse(signed)
-    : [`(${' '.repeat(46)})`, postOf(office ?? 'head-of-office', names)]
+    : [`(${' '.repeat(46)})`, office ? postOf(office, names) : `ตำแหน่ง ${'.'.repeat(40)}`]
   const governor = postOf('governor', names)
   return {
     crumbs: [],

@@ -2,6 +2,8 @@ import type {z} from 'zod'
 import {conflict, invalid, type Problem} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
 import type {Work} from '../../platform/work.ts'
+import {addBars} from '../concern/concern.actions.ts'
+import {barsOf} from '../concern/concern.store.ts'
 import {drops} from '../consumer/consumer.ts'
 import {disputeAwaits} from '../consumer/under-way.ts'
 import {takeFromCommittees} from '../field/taking-back.ts'
@@ -53,6 +55,8 @@ export async function end(work: Work, parts: Parts, matter: MatterTable, ending:
   const {outcome, elsewhere} = ending
   const words = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   const own = await wordsTo(work, parts, matter, words)
+  // it leaves its group, but is still about the same people
+  if (matter.state === 'joined') await addBars(work, matter, await barsOf(work.db, matter.id))
   if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(work, parts.keys, matter)
   await matters.change(work, matter, {state: 'closed', outcome, closedOn: work.today, joinedToId: null}, 'closed')
   if (drops.includes(outcome)) await takeFromCommittees(work, matter.id)
