@@ -127,3 +127,14 @@ test('the workbook for another system does not name a secret petitioner in a tit
   const [sheet] = await readSheets(await exported())
   t.regex(sheet?.rows.flatMap(({cells}) => cells.map(textOf)).join() ?? '', /นาง\[ปกปิด\]ร้องเรื่องถนน/)
 })
+
+test('the workbook for another system has no words of a matter that is closed to somebody here', async (t) => {
+  const {matter, exported} = await office(t)
+  await matter({title: 'ผู้ว่าฯ รับสินบน', what: 'สินบนสองแสน', spot: 'ห้องรับสินบน'})
+  await matter({title: 'ปลัดอำเภอเรียกสินบน', centreOnly: 1})
+  await matter({title: 'ฝายแตก'})
+  const [sheet] = await readSheets(await exported())
+  const text = sheet?.rows.flatMap(({cells}) => cells.map(textOf)).join() ?? ''
+  t.notRegex(text, /สินบน/)
+  t.regex(text, /ฝายแตก.*2\/2570.*ไม่ส่งออก.*1\/2570.*ไม่ส่งออก/s)
+})

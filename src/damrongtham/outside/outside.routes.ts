@@ -18,6 +18,7 @@ import type {Parts, Routes} from '../../platform/slice.ts'
 import {receiveTable} from '../../platform/table/sent/sent.actions.ts'
 import {tableField} from '../../platform/table/sent/sent.page.ts'
 import {inWork} from '../../platform/work.ts'
+import {barredAmong} from '../concern/concern.store.ts'
 import {centreTabs} from '../desk/tabs.ts'
 import {matterAddress, matterCrumbs} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
@@ -180,8 +181,12 @@ async function sendWaiting(ctx: Ctx, parts: Parts): Promise<void> {
     const some = await listWaiting(parts.db, caller.ability, outside, after, mostRows)
     const unknown = await petitionersOf(parts.db, parts.keys, idsOf(some.filter(isUnknown)))
     const byMatter = Map.groupBy(unknown, ({matterId}) => matterId)
+    const barred = new Set(idsOf(await barredAmong(parts.db, idsOf(some), [])))
     for (const row of some) {
-      const hide = (text: string) => withoutUnknown(text, byMatter.get(row.id) ?? [])
+      // whoever is shut out here may read the other system
+      const isWithheld = barred.has(row.id) || row.centreOnly === 1
+      const hide = (text: string) =>
+        isWithheld ? t('outside.withheld') : withoutUnknown(text, byMatter.get(row.id) ?? [])
       const cells = cellsOf({...row, title: hide(row.title), what: hide(row.what), spot: row.spot && hide(row.spot)}, t)
       yield columns.map((field) => cells[field])
     }
