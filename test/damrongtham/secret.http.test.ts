@@ -109,6 +109,16 @@ test('a Service Link is refused with his first name, surname, number or house, a
   t.is((await write(one, {...ordinary, namesake: 'yes'})).status, 201)
 })
 
+test('a Service Link asks about the bare first name of a secret petitioner in running text', async (t) => {
+  const {secret, sorted, write} = await centre(t)
+  const one = await secret()
+  const what = 'ที่นาที่คำมีทำกินถูกบุกรุก'
+  t.deepEqual(refusedAt(await write(one, {what})), ['what'])
+  t.is((await write(one, {what, namesake: 'yes'})).status, 201)
+  t.is((await write(await secret(), {what: 'ทองคำมีราคา'})).status, 201)
+  t.is((await write(await sorted(), {what: 'ที่นาที่บัวลาทำกินถูกบุกรุก'})).status, 201, 'she is not secret')
+})
+
 test('neither a letter nor a word to the agency names a secret petitioner who was joined', async (t) => {
   const {secret, sorted, take, write, officer} = await centre(t)
   const lead = await sorted()

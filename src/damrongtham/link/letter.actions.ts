@@ -34,7 +34,7 @@ export async function examine(
   const people = (await petitionersWith(db, keys, origin)).filter(
     ({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency',
   )
-  const {title, what, spot, namesake} = given
+  const {title, what, spot, namesake = false} = given
   const isTwice = body !== null && others.some((other) => isLive(other) && isSameBody(other, body))
   const {concernsHeadOf} = await signingOf(db, origin.id, today)
   if (concernsHeadOf(body?.agencyId ?? null))

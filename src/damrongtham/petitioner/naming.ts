@@ -2,7 +2,7 @@
 import {problemAt} from '../../platform/http/between-fields.ts'
 import type {Problem} from '../../platform/refusal.ts'
 import {cleanText} from '../../platform/thai/clean-text.ts'
-import {type Mention, mentionsOf, withoutMentions, withoutOthers} from '../../platform/thai/mentions.ts'
+import {bareFirstNames, type Mention, mentionsOf, withoutMentions, withoutOthers} from '../../platform/thai/mentions.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import type {Petitioner} from './petitioner.store.ts'
 
@@ -15,14 +15,22 @@ export const mentionsIn = (text: string, petitioners: readonly Petitioner[]): Me
     return found.filter(({isCertain}) => isCertain || hidesName)
   })
 
-/** For each text that names one of them, with the words that do. `isNamesake`: parts of a name mean somebody else. */
+/**
+ * For each text that names one of them, with the words that do. `isNamesake`: parts of a name mean somebody else.
+ * It is left out where the form cannot say so; a bare first name passes there, as it may be an everyday word.
+ */
 export function namingProblems(
   texts: Record<string, string | null | undefined>,
   petitioners: readonly Petitioner[],
-  isNamesake = false,
+  isNamesake?: boolean,
 ): Problem[] {
-  return Object.entries(texts).flatMap(([field, text]) => {
-    const found = mentionsIn(cleanText(text ?? ''), petitioners).filter(({isCertain}) => isCertain || !isNamesake)
+  const secret = isNamesake === false ? petitioners.filter(isUnknown) : []
+  return Object.entries(texts).flatMap(([field, typed]) => {
+    const text = cleanText(typed ?? '')
+    const found = [
+      ...mentionsIn(text, petitioners).filter(({isCertain}) => isCertain || !isNamesake),
+      ...secret.flatMap(({identity}) => bareFirstNames(text, identity?.name ?? '')),
+    ]
     const words = [...new Set(found.map((mention) => mention.words))].join(', ').slice(0, 200)
     return found.length > 0 ? [problemAt(field, 'link.problem.named', {words})] : []
   })

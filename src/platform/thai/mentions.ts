@@ -31,8 +31,10 @@ const certain = (source: string): Sign => ({source, isCertain: true})
 const whole = (text: string | null | undefined): Sign[] =>
   signsOf(text ?? '').length >= shortestWhole ? [certain(`(${literal(text ?? '')})`)] : []
 
+const wordsOfName = (name: string) => bareName(name.replace(/^\s*คุณ\s+/, '')).split(' ')
+
 function nameSigns(name: string): Sign[] {
-  const words = bareName(name.replace(/^\s*คุณ\s+/, '')).split(' ')
+  const words = wordsOfName(name)
   const parts = [...new Set(words)].filter((word) => signsOf(word).length > 1).map((word) => `(${literal(word)})`)
   return [
     ...(words.length > 1 ? whole(words.join('')) : []),
@@ -101,6 +103,17 @@ export function mentionsOf(text: string, {name, address, phone, email, nationalI
       return isName && !standsApart(text, match.index, match[0], words) ? [] : [{start, end, words, isCertain}]
     }),
   )
+}
+
+/** His first name wherever it is no piece of a longer word. It may well be an everyday word, so somebody has to look. */
+export function bareFirstNames(text: string, name: string): Mention[] {
+  const [first = ''] = wordsOfName(name)
+  if (signsOf(first).length < 2) return []
+  const matches = [...text.matchAll(new RegExp(literal(first), 'giu'))]
+  const breaks = new Set([...segmenter.segment(matches.length > 0 ? text : '')].map(({index}) => index))
+  return matches
+    .map(({0: words, index: start}) => ({start, end: start + words.length, words, isCertain: false}))
+    .filter(({start, end}) => breaks.has(start) && (breaks.has(end) || end === text.length))
 }
 
 export const certainMentionsOf = (text: string, person: Person): Mention[] =>
