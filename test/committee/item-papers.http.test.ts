@@ -113,6 +113,22 @@ test('an item that is deferred takes its papers to the next meeting, and secret 
   t.deepEqual(await namesOf(member, open), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'], 'the earlier meeting keeps its own')
 })
 
+test('a paper that is attached after its item was deferred reaches the next meeting too', async (t) => {
+  const {parts, committeeId, secretary, meeting, items} = await heldMeeting(t)
+  const [item = ''] = items
+  const next = await send(t, secretary, '/meetings', plan(committeeId, '15/2/2570'))
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/closing`, {as: 'deferred'})
+  const [{href: carried}] = (await secretary.getJson(next)).json().agenda[2].items
+  await attach(t, secretary, item, 'แนวทาง.pdf')
+  t.deepEqual(await namesOf(secretary, carried), ['แนวทาง.pdf'])
+  await send(t, secretary, `${carried}/edit`, matter({part: '3', secrecy: 'secret', version: '1'}))
+  await attach(t, secretary, item, 'สำนวน.pdf')
+  for (const each of [item, carried]) t.deepEqual(await namesOf(secretary, each), ['แนวทาง.pdf', 'สำนวน.pdf'])
+  t.false(await isStoredPlain(parts, 'สำนวน'))
+})
+
 test('a paper withdrawn from a carried item stays away, and secrecy reaches the earlier copies', async (t) => {
   const {parts, unitId, committeeId, secretary} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))

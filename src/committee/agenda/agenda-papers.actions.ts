@@ -5,8 +5,12 @@ import type {Keys} from '../../platform/secrets.ts'
 import type {Work} from '../../platform/work.ts'
 import {agendaOf, itemKept, tellChange} from './agenda-item.actions.ts'
 import {itemSubject} from './agenda-item.ts'
+import {laterItems} from './papers.store.ts'
 
-/** Attaches papers to an item. Papers of a secret item are encrypted. @throws Refusal invalid at `files` */
+/**
+ * Attaches papers to an item, and to the one that waits if it was carried over. Papers of a secret item are encrypted.
+ * @throws Refusal invalid at `files`
+ */
 export async function addPapers(
   work: Work,
   keys: Pick<Keys, 'file'>,
@@ -17,17 +21,14 @@ export async function addPapers(
   await agendaOf(work, meetingId)
   const row = await itemKept(work, meetingId, id, null)
   if (uploads.length === 0) throw invalidField('files', 'form.required')
-  for (const {name, bytes} of uploads)
-    await storeFile(work, {
-      name,
-      bytes,
-      subject: itemSubject,
-      subjectId: id,
-      unitId: row.unitId,
-      field: 'files',
-      ...(row.secrecy === 'open' ? {} : {sealWith: keys}),
-    })
-  if (row.toldOn !== null) await tellChange(work, row, {kind: 'papers', titleBefore: row.title, titleAfter: row.title})
+  const later = await laterItems(work.db, id)
+  const sealing = [row, ...later].every(({secrecy}) => secrecy === 'open') ? {} : {sealWith: keys}
+  for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
+    const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
+    for (const {name, bytes} of uploads) await storeFile(work, {name, bytes, ...owner, field: 'files', ...sealing})
+    if (item.toldOn !== null)
+      await tellChange(work, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
+  }
 }
 
 /** Withdraws a paper and tells members who may have read it. `files`: all papers of the item. */

@@ -5,6 +5,12 @@ import {itemSubject} from './agenda-item.ts'
 export const itemById = (db: Reader, id: string): Promise<AgendaItemTable> =>
   db.selectFrom('agendaItem').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
+/** The items to which this one was carried over, in that order. */
+export async function laterItems(db: Reader, id: string): Promise<AgendaItemTable[]> {
+  const next = await db.selectFrom('agendaItem').selectAll().where('carriedFrom', '=', id).executeTakeFirst()
+  return next ? [next, ...(await laterItems(db, next.id))] : []
+}
+
 /** Whether the item got the papers of the one it was carried over from. Items of earlier versions did not. */
 export async function gotEarlierPapers(db: Reader, id: string): Promise<boolean> {
   const event = await db
