@@ -8,6 +8,7 @@ import {samples} from '../support/files.ts'
 import {htmlProblems} from '../support/html.ts'
 import {send} from '../support/meetings.ts'
 import {officialIn} from '../support/officials.ts'
+import {isStoredPlain, pdfNamed} from '../support/stored-files.ts'
 import {documentOf} from '../support/word.ts'
 
 const visit = {visitedOn: '12/1/2570', place: 'สะพานห้วยบังอี่', visitors: 'นายก้อง\nนางแก้ว', found: 'คอสะพานทรุด <b>'}
@@ -80,7 +81,8 @@ async function offered(t: ExecutionContext) {
   })
   async function place() {
     const [{place: at}] = (await secretary.getJson('/meetings/offers')).json().items
-    return send(t, secretary, at, {meetingId: meeting.split('/').at(-1) ?? '', part: '4', version: '1'})
+    const version = String((await secretary.getJson(at)).json().form.version)
+    return send(t, secretary, at, {meetingId: meeting.split('/').at(-1) ?? '', part: '4', version})
   }
   return {...office, ...one, secretary, seats, meeting, place}
 }
@@ -140,6 +142,34 @@ test('a matter that concerns somebody is offered as a secret one, with his name'
   const {secrecy, concerned} = await parts.db.selectFrom('agendaOffer').selectAll().executeTakeFirstOrThrow()
   t.is(secrecy, 'secret')
   t.regex(concerned ?? '', /ผู้ทดสอบ/)
+})
+
+for (const form of ['concern', 'handover'])
+  test(`an open item becomes secret, with its papers, after the ${form} form of its matter`, async (t) => {
+    const {parts, officer, secretary, place, address} = await offered(t)
+    await secretary.upload(`${await place()}/papers`, {}, pdfNamed('สำนวน.pdf'))
+    t.true(await isStoredPlain(parts, 'สำนวน'))
+    const fields = {named: 'governor', category: 'corruption', against: 'ผู้ว่าฯ', version: '1'}
+    await send(t, officer, `${address}/${form}`, fields)
+    t.false(await isStoredPlain(parts, 'สำนวน'))
+    t.deepEqual(await parts.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
+  })
+
+test('a member leaves the room for a matter that is found to concern him after it was offered', async (t) => {
+  for (const isPlaced of [false, true]) {
+    const {parts, officer, place, address, province, seats} = await offered(t)
+    const officialId = await officialIn(parts, province, {firstName: 'กรรมการ', surname: 'ที่ถูกร้อง'})
+    await parts.db
+      .updateTable('committeeMember')
+      .set({officialId})
+      .where('id', '=', seats[1] ?? '')
+      .execute()
+    if (isPlaced) await place()
+    await send(t, officer, `${address}/concern`, {accused: 'กรรมการ ที่ถูกร้อง', version: '1'})
+    if (!isPlaced) await place()
+    t.deepEqual(await parts.db.selectFrom('recusal').select('personId').execute(), [{personId: officialId}])
+    t.deepEqual(await parts.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
+  }
 })
 
 test('a matter that is handed over leaves the secretary, or the agenda', async (t) => {

@@ -68,6 +68,16 @@ export async function addParties(work: Work, matter: Matter, people: readonly Co
   }
 }
 
+/** Makes an offer and its items secret, which encrypts their papers. */
+export async function makeSecret(work: Work, {offer, items: placed}: Matter): Promise<void> {
+  if (offer.secrecy === 'open')
+    await allOffers.change(work, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
+  for (const {id} of placed) {
+    const item = await items.locked(work, id, null)
+    if (item.secrecy === 'open') await items.change(work, item, {secrecy: 'secret'})
+  }
+}
+
 /** Takes a matter that needs no decision any more from the secretary, or off the agenda. */
 export async function takeBack(work: Work, matter: Matter): Promise<void> {
   const {offer} = matter

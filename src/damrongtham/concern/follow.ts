@@ -5,6 +5,7 @@ import {withdrawPaper} from '../../platform/decision/index.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
 import type {JobRunner} from '../../platform/jobs/index.ts'
 import {inWork, type Recorded, type Work} from '../../platform/work.ts'
+import {closeAtCommittees} from '../field/taking-back.ts'
 import {proposedLetter} from '../link/letter.paper.ts'
 import {links, linksOf} from '../link/link.store.ts'
 import {linkSubject} from '../link/link.ts'
@@ -12,7 +13,7 @@ import {awaitedPaper, signingOf} from '../link/signer.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {addBars, barMentioned} from './concern.actions.ts'
-import {additionsTo, barredAmong, barsOf, holdersOn, unaskedAfter} from './concern.store.ts'
+import {additionsTo, barredAmong, barsOf, concernedBy, holdersOn, unaskedAfter} from './concern.store.ts'
 import {mentionedIn} from './mention.ts'
 
 const atOnce = 500
@@ -27,6 +28,7 @@ export async function followBars(work: Work, events: readonly Recorded[]): Promi
       // what was written in the leading matter stays there when the other is parted from it
       await addBars(work, await matters.locked(work, leadId, null), await barsOf(work.db, leadId))
       await returnOutdated(work, leadId)
+      await closeAtCommittees(work, leadId, await concernedBy(work.db, leadId))
       isRenewed = true
     }
   }

@@ -40,7 +40,7 @@ export const itemsHandedOver = (db: Reader) =>
   db
     .selectFrom('agendaItem')
     .innerJoin('matter', 'matter.id', 'agendaItem.sourceId')
-    .select(['agendaItem.id', 'agendaItem.state', 'matter.id as matterId'])
+    .select(['agendaItem.id', 'agendaItem.state', 'agendaItem.secrecy', 'matter.id as matterId'])
     .where('agendaItem.sourceSubject', 'in', offeredAs)
     .where('matter.state', '=', 'handed-over')
     .execute()

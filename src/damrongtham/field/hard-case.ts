@@ -13,7 +13,7 @@ import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {mentionsIn} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {itemsHandedOver, mattersToOffer, offersHandedOver} from './hard-case.store.ts'
-import {takeFromCommittees} from './taking-back.ts'
+import {closeAtCommittees, takeFromCommittees} from './taking-back.ts'
 
 export const offeredMatters: OfferKind = {
   label: 'matter.many',
@@ -83,6 +83,7 @@ export const takeBackHandedOver: Listener = {
     const items = all.filter(({state}) => state === 'waiting')
     const ids = [...items, ...(await offersHandedOver(work.db))].map(({matterId}) => matterId)
     for (const id of new Set(ids)) await takeFromCommittees(work, id)
+    for (const {matterId, secrecy} of all) if (secrecy === 'open') await closeAtCommittees(work, matterId)
     await work.flush()
   },
 }

@@ -1,4 +1,5 @@
-import {mattersOf, takeBack} from '../../committee/index.ts'
+import {addParties, makeSecret, mattersOf, takeBack} from '../../committee/index.ts'
+import type {Concerned} from '../../platform/slice.ts'
 import type {Work} from '../../platform/work.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -16,4 +17,13 @@ export async function takeFromCommittees(work: Work, id: string, subjects = offe
       if (offered) await takeBack(work, offered)
     }
   }
+}
+
+/** What committees have of a matter becomes secret, and those whom it concerns leave the room. */
+export async function closeAtCommittees(work: Work, id: string, concerned: readonly Concerned[] = []): Promise<void> {
+  for (const subject of offeredAs)
+    for (const offered of await mattersOf(work.db, subject, [id])) {
+      await makeSecret(work, offered)
+      await addParties(work, offered, concerned)
+    }
 }
