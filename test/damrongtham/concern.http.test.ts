@@ -83,6 +83,7 @@ test('until somebody says whom it concerns, a matter is closed to those whom its
     ['ผู้ว่าฯ รับเงิน 200,000 บาทจากผู้รับเหมา', [404, 200, 200]],
     ['หัวหน้าสำนักงานจังหวัดกับรอง รักงาน เรียกเงิน', [200, 404, 404]],
     ['เรียน ท่านผู้ว่าราชการจังหวัด ผู้ว่าจ้างไม่จ่ายค่าแรง ผมเป็นผู้ว่างงาน', [200, 200, 200]],
+    ['พ่อเมืองรับเงินจากผู้รับเหมา', [404, 200, 200]],
   ] as const
   for (const [what, wanted] of cases)
     t.deepEqual(await statuses((await enter({what})).address, ...readers), [...wanted], what)

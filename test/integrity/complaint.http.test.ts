@@ -40,7 +40,7 @@ test('all that is wrong with an entry is said at once, and nothing is kept', asy
     'name',
     'sender',
   ])
-  const back = await officer.upload(entry, byPost, {field: 'sealedFiles', name: 'a.pdf', bytes: jpeg()})
+  const back = await officer.upload(entry, byPost, {field: 'sealedFiles', name: 'a.txt', bytes: jpeg()})
   t.deepEqual([back.status, back.text.includes(writer.name)], [422, true])
   t.is((await accused.postJson(entry, byPost)).status, 404)
   t.deepEqual(await parts.db.selectFrom('docket').select('id').execute(), [])

@@ -25,7 +25,7 @@ const posts: Record<Desk, RegExp> = {
   'hr-head': /(หัวหน้า|ผู้อำนวยการ|ผอ\.?|หน\.?).{0,24}(ทรัพยากรบุคคล|ฝ่ายบุคคล|งานบุคคล)/,
   'head-of-office': /(หัวหน้า|หน\.?)(สำนักงานจังหวัด|สนจ)/,
   'deputy-governor': /รอง(ผู้ว่า|ผวจ)/,
-  governor: /(?<!รอง)(ผู้ว่า|ผวจ)/,
+  governor: /(?<!รอง)(ผู้ว่า|ผวจ|พ่อเมือง)/,
 }
 
 export const namesPost = (against: string | null, desk: Desk): boolean => posts[desk].test(searchText(against ?? ''))

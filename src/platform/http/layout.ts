@@ -5,7 +5,7 @@ import {langs, translator} from '../messages/index.ts'
 import type {NavEntry, Parts} from '../slice.ts'
 import type {Caller} from '../work.ts'
 import type {Ctx} from './context.ts'
-import {followsSaving, takeSaid} from './said.ts'
+import {takeSaid, takeSaved} from './said.ts'
 
 const mostEntries = 7
 
@@ -22,7 +22,7 @@ export function layoutModel(ctx: Ctx, parts: Parts) {
     nav: account ? navigation(ctx, parts) : [],
     user: account ? {name: account.name, roleNames: roleKeys.map((key) => t(key))} : null,
     path: ctx.path,
-    saved: followsSaving(ctx),
+    saved: takeSaved(ctx),
     formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? shownUrl(ctx) : null,
     flash: takeSaid(ctx),
   }

@@ -6,12 +6,20 @@ import {cookieOf} from './cookie.ts'
 
 const said = 'mukda_said'
 
-/** Without a message the cookie still tells the next page that the form was accepted. */
-export const sayOnce = (ctx: Ctx, message?: Message): unknown =>
-  ctx.cookies.set(said, Buffer.from(JSON.stringify(message ?? {})).toString('base64url'), {sameSite: 'lax'})
+/** For a change without a message. It is a cookie of its own, so that a second click erases no message of the first. */
+const saved = 'mukda_saved'
 
-/** Whether this page follows a form that was accepted, whose draft the browser may then forget. */
-export const followsSaving = (ctx: Ctx): boolean => (ctx.method === 'POST' ? ctx.status < 400 : !!cookieOf(ctx, said))
+export const sayOnce = (ctx: Ctx, message?: Message): unknown =>
+  message
+    ? ctx.cookies.set(said, Buffer.from(JSON.stringify(message)).toString('base64url'), {sameSite: 'lax'})
+    : ctx.cookies.set(saved, 'yes', {sameSite: 'lax'})
+
+/** Whether this page follows a form that was accepted, whose draft the browser may then forget. It is true once. */
+export function takeSaved(ctx: Ctx): boolean {
+  const isMarked = Boolean(cookieOf(ctx, saved))
+  if (isMarked) ctx.cookies.set(saved, null)
+  return ctx.method === 'POST' ? ctx.status < 400 : isMarked || Boolean(cookieOf(ctx, said))
+}
 
 /** The message to show once, taken from its cookie. */
 export function takeSaid(ctx: Ctx): string | null {
@@ -20,7 +28,7 @@ export function takeSaid(ctx: Ctx): string | null {
   ctx.cookies.set(said, null)
   try {
     const {key, values} = JSON.parse(Buffer.from(kept, 'base64url').toString()) as Message
-    return key ? translator(ctx.state.lang)(key, values) : null
+    return translator(ctx.state.lang)(key, values)
   } catch {
     return null
   }

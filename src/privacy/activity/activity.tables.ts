@@ -86,7 +86,7 @@ export const ownActivities = {
   audit: {audit_: 'audit', engagement: 'audit', follow_up: 'audit', risk_opinion: 'audit', sign_off: 'audit'},
   committees: {committee_member: himself, item_: 'meetings', keeper_recusal: 'meetings'},
   discipline: {accused: 'dockets', docket: 'dockets', custodian: 'dockets', unsealing: 'dockets'},
-  centre: {link: 'centre'},
+  centre: {link: 'centre', matter_bar: 'centre'},
   gifts: {gift: himself, interest: himself, post_change: {subjects: ['PostChange'], by: 'id'}},
   privacy: {data_request: himself},
 } satisfies Record<string, Record<string, Copied>>
