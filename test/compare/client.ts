@@ -1,0 +1,47 @@
+import {Agent, type IncomingHttpHeaders, request} from 'node:http'
+import type {Form} from './html.ts'
+
+export type Answer = {status: number; headers: IncomingHttpHeaders; body: Buffer}
+
+/** Somebody who asks: an example account, or a stranger without a cookie. */
+export type User = {name: string; origin: string; cookie: string}
+
+export const html = 'text/html'
+export const json = 'application/json'
+
+// `fetch` would cost as much as the page that it asks for.
+const agent = new Agent({keepAlive: true, timeout: 2000})
+
+function send(user: User, path: string, headers: Record<string, string>, body?: Buffer): Promise<Answer> {
+  const options = {agent, path, method: body ? 'POST' : 'GET', headers: {...headers, cookie: user.cookie}}
+  return new Promise((resolve, reject) => {
+    const sent = request(user.origin, options, (response) => {
+      const chunks: Buffer[] = []
+      response.on('data', (chunk: Buffer) => chunks.push(chunk))
+      response.on('error', reject)
+      response.on('end', () =>
+        resolve({status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks)}),
+      )
+    })
+    sent.on('error', (cause) => reject(new Error(`${user.name} got no answer from ${path}`, {cause})))
+    sent.end(body)
+  })
+}
+
+export const get = (user: User, path: string, accept = html): Promise<Answer> => send(user, path, {accept})
+
+export async function post(user: User, form: Form, accept = html): Promise<Answer> {
+  const data = form.multipart ? new FormData() : new URLSearchParams()
+  for (const {name, value} of form.fields) data.append(name, value)
+  const encoded = new Response(data)
+  const headers = {accept, origin: user.origin, 'content-type': encoded.headers.get('content-type') ?? ''}
+  return send(user, form.action, headers, Buffer.from(await encoded.arrayBuffer()))
+}
+
+/** The user with the cookies of an answer too. They are not kept, so one request cannot colour the next by accident. */
+export function withCookies(user: User, {headers}: Answer): User {
+  const cookies = (headers['set-cookie'] ?? []).map((cookie) => cookie.split(';')[0])
+  return {...user, cookie: [...cookies, user.cookie].filter(Boolean).join('; ')}
+}
+
+export const isPage = ({headers}: Answer): boolean => headers['content-type']?.startsWith(html) === true

@@ -1,0 +1,84 @@
+import {deflateRawSync} from 'node:zlib'
+import test from 'ava'
+import {differences, diffLines, report} from './diff.ts'
+import {formsIn, linksIn} from './html.ts'
+import {codeStarts, normalise} from './normalise.ts'
+import type {Recording} from './recorder.ts'
+import {routeMatcher, shapeOf} from './routes.ts'
+
+const one = '01M4D8RKW0ABCDEFGHJKMN0001'
+const two = '01M4D8RKW0ABCDEFGHJKMN0002'
+const ofOtherRun = '01M4D8RKW0ZYXWVTSRQP987654'
+
+const answer = (body: string, type = 'text/html', status = 200) => `status: ${status}\ncontent-type: ${type}\n\n${body}`
+const bodyOf = (text: string) => normalise(text, codeStarts([one])).slice(3)
+
+function recording(texts: Record<string, string>): Recording {
+  const entry = (text: string) => ({
+    route: 'GET /orders',
+    address: '/orders',
+    status: 200,
+    packed: deflateRawSync(text),
+  })
+  return {entries: new Map(Object.entries(texts).map(([key, text]) => [key, entry(text)])), routes: [], unreached: []}
+}
+
+test('ids and their codes are numbered, also inside an encoded address', (t) => {
+  t.deepEqual(bodyOf(answer(`/a/${one} ?to=%2F${two} ${one} JKMN0002`)), ['/a/{id1} ?to=%2F{id2} {id1} {code2}'])
+})
+
+test('days, times, amounts and national ids are left as they are', (t) => {
+  const text = '2027-01-15T03:00:00.000Z 15 ม.ค. 2570 10:00 น. 1,250.00 25700115 9490511918381'
+  t.deepEqual(bodyOf(answer(text)), [text])
+})
+
+test('the order of the fields of JSON does not count, but that of a list does', (t) => {
+  const lines = (body: string) => normalise(answer(body, 'application/json'), new Set())
+  t.deepEqual(diffLines(lines('{"a":1,"b":[]}'), lines('{"b":[],"a":1}')), [])
+  t.notDeepEqual(diffLines(lines('[1,2]'), lines('[2,1]')), [])
+  t.deepEqual(diffLines(lines('{"a":[]}'), lines('{"a":null}')), ['- .a: []', '+ .a: null'])
+})
+
+test('a link that leads to another record is a difference', (t) => {
+  t.notDeepEqual(diffLines(bodyOf(answer(`a\n${one}\n${one}`)), bodyOf(answer(`a\n${one}\n${two}`))), [])
+})
+
+test('recordings that differ only in ids and indentation have no differences', (t) => {
+  const found = differences(recording({a: answer(`<p>\n${one}`)}), recording({a: answer(`<p>\n\n  ${ofOtherRun}`)}))
+  t.is(report(found), 'No differences.\n')
+})
+
+test('a changed word, a refusal and a lost page are reported under their route', (t) => {
+  const page = answer('<h1>\nOrders')
+  const renamed = answer('<h1>\nDecrees')
+  const before = recording({admin: page, governor: page, clerk: page, member: page})
+  const after = recording({admin: renamed, governor: renamed, clerk: answer('Not found', 'text/html', 404)})
+  t.deepEqual(report(differences(before, after)).split('\n'), [
+    'GET /orders',
+    ...['  admin, and 1 more', '    - Orders', '    + Decrees'],
+    ...['  clerk', '    - status: 200', '    + status: 404'],
+    ...['  member', '    - asked only before'],
+    ...['', '4 answers differ, on 1 route.', ''],
+  ])
+})
+
+test('an address has the same name in every run', (t) => {
+  const routeOf = routeMatcher(['/orders/{id}', '/orders/new'])
+  t.deepEqual([`/orders/${one}?tab=1`, '/orders/new'].map(routeOf), ['/orders/{id}', '/orders/new'])
+  t.is(shapeOf(`/orders/${one}/2570/sign?to=${two}&as=word`), '/orders/{id}/{n}/sign?as&to')
+})
+
+test('links and forms are read as a browser would', (t) => {
+  t.deepEqual(linksIn('<a href="#top"></a><a href="/print?as&#x3D;word&amp;b">'), ['/print?as=word&b'])
+  const [form] = formsIn(
+    `<form method="post"><input type="hidden" name="version" value="2"><input type="checkbox" name="off" value="yes">
+    <select name="unit"><option value="a">A</option><option value="b" selected>B</option></select>
+    <textarea name="note">\nA &amp; B</textarea><button name="do" value="save"></button><button name="do"></button></form>`,
+    '/orders/new',
+  )
+  t.is(form?.action, '/orders/new')
+  t.deepEqual(
+    form?.fields.map(({name, value}) => `${name}=${value}`),
+    ['version=2', 'unit=b', 'note=A & B', 'do=save'],
+  )
+})

@@ -1,0 +1,88 @@
+import {inflateRawSync} from 'node:zlib'
+import {codeStarts, normalise} from './normalise.ts'
+import type {Entry, Recording} from './recorder.ts'
+
+/** Answers of one route that differ in the same way. */
+export type Difference = {route: string; keys: string[]; lines: string[]}
+
+const mostLines = 4
+const mostKinds = 3
+const width = 160
+
+/** The lines that only one side has; if both have the same, the first place where their order differs. */
+export function diffLines(before: string[], after: string[]): string[] {
+  const first = before.findIndex((line, at) => line !== after[at])
+  if (first === -1 && before.length === after.length) return []
+  // Another status makes another page, about which there is no more to say.
+  if (first === 0) return shortDiff(before.slice(0, 1), after.slice(0, 1))
+  const removed = without(before, after)
+  const added = without(after, before)
+  if (removed.length + added.length > 0) return shortDiff(removed, added)
+  return ['  in another order, or with other ids:', ...shortDiff([before[first] ?? ''], [after[first] ?? ''])]
+}
+
+/** One more id or item renumbers all that follow, which would bury the change itself. */
+const unnumbered = (line: string): string => line.replace(/(?<=\{id|\{code|\[)\d+(?=[}\]])/g, '')
+
+function without(lines: string[], others: string[]): string[] {
+  const left = Map.groupBy(others, unnumbered)
+  return lines.map(unnumbered).filter((line) => left.get(line)?.pop() === undefined)
+}
+
+function shortDiff(removed: string[], added: string[]): string[] {
+  const side = (sign: string, lines: string[], others: string[]) => [
+    ...lines.slice(0, mostLines).map((line, at) => `${sign} ${excerpt(line, others[at] ?? '')}`),
+    ...(lines.length > mostLines ? [`${sign} … ${lines.length - mostLines} more lines`] : []),
+  ]
+  return [...side('-', removed, added), ...side('+', added, removed)]
+}
+
+/** A long line from shortly before the place where it differs from the other. */
+function excerpt(line: string, other: string): string {
+  if (line.length <= width) return line
+  let same = 0
+  while (same < line.length && line[same] === other[same]) same++
+  const from = Math.max(0, same - 50)
+  return `${from > 0 ? '…' : ''}${line.slice(from, from + width)}${from + width < line.length ? '…' : ''}`
+}
+
+function readerOf({entries}: Recording): (entry: Entry) => string[] {
+  const starts = codeStarts(entries.values().map(({address}) => address))
+  return ({packed}) => normalise(inflateRawSync(packed).toString(), starts)
+}
+
+export function differences(before: Recording, after: Recording): Difference[] {
+  const readBefore = readerOf(before)
+  const readAfter = readerOf(after)
+  const found = new Map<string, Difference>()
+  const add = (route: string, key: string, lines: string[]) => {
+    if (lines.length > 0) found.getOrInsert([route, ...lines].join('\n'), {route, keys: [], lines}).keys.push(key)
+  }
+  for (const [key, old] of before.entries) {
+    const now = after.entries.get(key)
+    add(old.route, key, now ? diffLines(readBefore(old), readAfter(now)) : ['- asked only before'])
+  }
+  for (const [key, {route}] of after.entries) if (!before.entries.has(key)) add(route, key, ['+ asked only after'])
+  for (const route of without(before.routes, after.routes)) add(route, 'description', ['- no longer described'])
+  for (const route of without(after.routes, before.routes)) add(route, 'description', ['+ newly described'])
+  return [...found.values()]
+}
+
+/** The differences by route, and at most `most` kinds of them for each. */
+export function report(found: Difference[], most = mostKinds): string {
+  const routes = [...Map.groupBy(found, ({route}) => route)].sort(([a], [b]) => (a < b ? -1 : 1))
+  const lines = routes.flatMap(([route, kinds]) => [
+    route,
+    ...kinds
+      .slice(0, most)
+      .flatMap(({keys, lines}) => [
+        `  ${keys[0]}${keys.length > 1 ? `, and ${keys.length - 1} more` : ''}`,
+        ...lines.map((line) => `    ${line}`),
+      ]),
+    ...(kinds.length > most ? [`  … and ${kinds.length - most} other differences`] : []),
+    '',
+  ])
+  const answers = found.reduce((sum, {keys}) => sum + keys.length, 0)
+  const total = `${answers} answers differ, on ${routes.length} ${routes.length === 1 ? 'route' : 'routes'}.`
+  return [...lines, answers === 0 ? 'No differences.' : total, ''].join('\n')
+}

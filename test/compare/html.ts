@@ -1,0 +1,66 @@
+// Reads links and forms. Patterns are enough for it, because the templates quote and escape every attribute.
+
+/** `fixed`: a hidden field or a button, which nobody can empty. */
+export type Field = {name: string; value: string; fixed: boolean}
+export type Form = {method: string; action: string; multipart: boolean; fields: Field[]}
+
+const entities: Record<string, string> = {amp: '&', lt: '<', gt: '>', quot: '"', apos: "'"}
+
+export const decode = (text: string): string =>
+  text.replace(/&(?:#x([0-9a-f]+)|(\w+));/gi, (all, hex, name) =>
+    hex ? String.fromCodePoint(Number.parseInt(hex, 16)) : (entities[name] ?? all),
+  )
+
+const attributesOf = (tag: string): Record<string, string | undefined> =>
+  Object.fromEntries([...tag.matchAll(/([\w-]+)(?:="([^"]*)")?/g)].map(([, name, value = '']) => [name, decode(value)]))
+
+/** The path and query of a link on `page`; null if it leads to another site. */
+export function localPath(link: string, page: string): string | null {
+  const url = URL.parse(link, `http://local${page}`)
+  return url?.origin === 'http://local' ? url.pathname + url.search : null
+}
+
+export const linksIn = (html: string): string[] =>
+  [...html.matchAll(/ (?:href|src)="([^"#][^"]*)/g)].map(([, link = '']) => decode(link))
+
+/** Each form with what a browser would send if its first button were pressed. */
+export function formsIn(html: string, page: string): Form[] {
+  return [...html.matchAll(/<form\b([^>]*)>(.*?)<\/form>/gs)].flatMap(([, tag = '', content = '']) => {
+    const {method = 'get', action: target = '', enctype} = attributesOf(tag)
+    const action = localPath(target, page)
+    if (action === null) return []
+    return {
+      method: method.toUpperCase(),
+      action,
+      multipart: enctype === 'multipart/form-data',
+      fields: fieldsIn(content),
+    }
+  })
+}
+
+function fieldsIn(form: string): Field[] {
+  const fields: Field[] = []
+  let pressed = false
+  for (const match of form.matchAll(/<(input|button)\b([^>]*)>|<(select|textarea)\b([^>]*)>(.*?)<\/\3>/gs)) {
+    const element = match[1] ?? match[3]
+    const content = match[5] ?? ''
+    const attributes = attributesOf(match[2] ?? match[4] ?? '')
+    const {name, value, type = element === 'button' ? 'submit' : 'text'} = attributes
+    if ('disabled' in attributes || ['button', 'reset', 'file'].includes(type)) continue
+    if (type === 'submit' && pressed) continue
+    pressed ||= type === 'submit'
+    if (!name) continue
+    const add = (text: string) => fields.push({name, value: text, fixed: type === 'hidden' || type === 'submit'})
+    if (element === 'textarea') add(decode(content.replace(/^\n/, '')))
+    else if (element === 'select') selected(content, 'multiple' in attributes).forEach(add)
+    else if (type !== 'checkbox' && type !== 'radio') add(value ?? '')
+    else if ('checked' in attributes) add(value ?? 'on')
+  }
+  return fields
+}
+
+function selected(select: string, multiple: boolean): string[] {
+  const options = [...select.matchAll(/<option\b([^>]*)>/g)].map(([, tag = '']) => tag)
+  const chosen = options.filter((tag) => / selected\b/.test(tag))
+  return (chosen.length > 0 || multiple ? chosen : options.slice(0, 1)).map((tag) => attributesOf(tag).value ?? '')
+}

@@ -1,0 +1,24 @@
+// Loaded into the demo before the program. Its clock stands still and its lots are always the same, so that times and
+// drawn samples need not be blanked out, and a recording of last week can be compared with one of today.
+import crypto from 'node:crypto'
+import {syncBuiltinESMExports} from 'node:module'
+
+const now = Date.parse(process.env.COMPARE_NOW ?? '')
+
+globalThis.Date = new Proxy(Date, {
+  construct: (real, args, target) => Reflect.construct(real, args.length === 0 ? [now] : args, target),
+})
+Date.now = () => now
+process.uptime = () => 0
+
+let draws = 0
+
+function randomInt(first: number, second?: number): number {
+  const min = second === undefined ? 0 : first
+  const max = second ?? first
+  draws += 1
+  return min + (crypto.hash('sha256', String(draws), 'buffer').readUIntBE(0, 6) % (max - min))
+}
+
+Object.assign(crypto, {randomInt})
+syncBuiltinESMExports()

@@ -1,0 +1,57 @@
+// Records what a demo answers. It knows only addresses and fields, so that it works on any layout of the source.
+import {get, json, post, type User, withCookies} from './client.ts'
+import {Crawler} from './crawler.ts'
+import {awaitIdle, type Demo} from './demo.ts'
+import {sendForms} from './forms.ts'
+import {formsIn} from './html.ts'
+import {Recorder, type Recording} from './recorder.ts'
+import {type Description, routesOf} from './routes.ts'
+
+const descriptionAddress = '/api/openapi.json'
+
+export async function record(demo: Demo): Promise<Recording> {
+  const recorder = new Recorder(demo)
+  const progress = (step: string) => process.stderr.write(`  ${step}: ${recorder.entries.size} answers so far\n`)
+  const stranger = {name: 'signed out', origin: demo.origin, cookie: ''}
+  const accounts = await signInEverybody(stranger)
+  const users = [...accounts, stranger]
+  if (!accounts[0]) throw new Error('The sign-in page offers no example account.')
+  await awaitIdle(demo)
+
+  const description: Description = JSON.parse((await get(accounts[0], descriptionAddress, json)).body.toString())
+  const getRoutes = routesOf(description, 'GET')
+  const postRoutes = routesOf(description, 'POST')
+  const crawler = new Crawler(recorder, getRoutes)
+  for (const user of users) await crawler.crawl(user, ['/', '/sign-in'])
+  progress('links followed')
+  await crawler.guess(users)
+  await crawler.askEverybody(users)
+  progress('everybody asked')
+  const sent = await sendForms(recorder, [...crawler.forms.values()], postRoutes, demo)
+  progress('forms sent')
+
+  const named = (gets: string[], posts: string[]) => [
+    ...gets.map((route) => `GET ${route}`),
+    ...posts.map((route) => `POST ${route}`),
+  ]
+  const unsent = postRoutes.filter((route) => !sent.has(route))
+  return {
+    entries: recorder.entries,
+    routes: named(getRoutes, postRoutes),
+    unreached: named(crawler.unreached(), unsent),
+  }
+}
+
+async function signInEverybody(stranger: User): Promise<User[]> {
+  const page = (await get(stranger, '/sign-in')).body.toString()
+  const users: User[] = []
+  for (const form of formsIn(page, '/sign-in').filter(({action}) => action === '/demo/sign-in')) {
+    const name = form.fields.find((field) => field.name === 'account')?.value ?? ''
+    const answer = await post(stranger, form)
+    if (answer.status >= 400) throw new Error(`${name} cannot sign in: status ${answer.status}`)
+    const {cookie} = withCookies(stranger, answer)
+    const session = cookie.split('; ').filter((pair) => pair.includes('mukda_session='))
+    users.push({...stranger, name, cookie: session.join('; ')})
+  }
+  return users
+}

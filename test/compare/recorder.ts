@@ -1,0 +1,34 @@
+import {deflateRawSync} from 'node:zlib'
+import {answerText} from './answer-text.ts'
+import type {Answer, User} from './client.ts'
+import type {Demo} from './demo.ts'
+import {shapeOf} from './routes.ts'
+
+/** `packed`: the text of the answer, deflated and not yet normalised. */
+export type Entry = {route: string; address: string; status: number; packed: Uint8Array}
+
+/** Entries by a key that is the same in every run, and the described routes that no account could use. */
+export type Recording = {entries: Map<string, Entry>; routes: string[]; unreached: string[]}
+
+export type Request = {user: User; route: string; address: string; variant: string}
+
+export class Recorder {
+  readonly entries = new Map<string, Entry>()
+  readonly #demo: Demo
+
+  constructor(demo: Demo) {
+    this.#demo = demo
+  }
+
+  async add({user, route, address, variant}: Request, answer: Answer): Promise<void> {
+    const name = `${user.name}: ${route.split(' ')[0]} ${shapeOf(address)} (${variant})`
+    let key = name
+    for (let count = 2; this.entries.has(key); count++) key = `${name} #${count}`
+    const text = (await answerText(answer))
+      .replaceAll(this.#demo.origin, 'http://demo')
+      .replaceAll(this.#demo.dataDir, '/data')
+    // The copy lets go of the much larger buffer that zlib wrote into.
+    const packed = new Uint8Array(deflateRawSync(text, {level: 1}))
+    this.entries.set(key, {route, address, status: answer.status, packed})
+  }
+}

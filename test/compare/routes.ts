@@ -1,0 +1,35 @@
+// Gives addresses names that are the same in every run.
+
+export type Description = {paths: Record<string, Record<string, unknown>>}
+
+export const idPattern = /0[0-9A-HJKMNP-TV-Z]{25}(?![0-9A-Z])/g
+
+/** An address without its ids, numbers, tokens and the values of its query. Words stay, such as the name of a step. */
+export function shapeOf(address: string): string {
+  const [path = '', query] = address.split('?')
+  const shape = path
+    .replace(idPattern, '{id}')
+    .replace(/\/[\d-]+(?=\/|$)/g, '/{n}')
+    .replace(/\/[\w-]{43}(?=[/.]|$)/g, '/{token}')
+    .replace(/^(\/assets\/.*)[.-][0-9a-f]{8,}(?=\.)/, '$1')
+  return query ? `${shape}?${[...new Set(new URLSearchParams(query).keys())].sort().join('&')}` : shape
+}
+
+export const routesOf = ({paths}: Description, method: string): string[] =>
+  Object.keys(paths).filter((route) => paths[route]?.[method.toLowerCase()])
+
+export const patternOf = (route: string): string => route.replaceAll('.', '\\.').replace(/\{\w+\}/g, '[^/?]+')
+
+/** Finds the route of an address. One that is not described stands for itself. */
+export function routeMatcher(routes: string[]): (address: string) => string {
+  // A word goes before a parameter at the same place: `/orders/new` is not `/orders/{id}`.
+  const patterns = routes
+    .toSorted((a, b) => (a < b ? -1 : 1))
+    .map((route) => ({route, pattern: new RegExp(`^${patternOf(route)}$`)}))
+  const known = new Map<string, string>()
+  return (address) =>
+    known.getOrInsertComputed(
+      address.split('?')[0] ?? '',
+      (path) => patterns.find(({pattern}) => pattern.test(path))?.route ?? shapeOf(path),
+    )
+}

@@ -1,0 +1,82 @@
+// `npm run compare -- <commit> [<commit>]`: what two versions of the program answer differently. Without a second commit,
+// the working tree is taken.
+import {execFileSync} from 'node:child_process'
+import {hash} from 'node:crypto'
+import * as fs from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import {deserialize, serialize} from 'node:v8'
+import {startDemo} from './demo.ts'
+import {differences, report} from './diff.ts'
+import {record} from './record.ts'
+import type {Recording} from './recorder.ts'
+
+const root = join(import.meta.dirname, '..', '..')
+const cache = join(tmpdir(), 'mukda-compare')
+const say = (line: string) => process.stdout.write(`${line}\n`)
+const git = (...args: string[]) => execFileSync('git', args, {cwd: root, encoding: 'utf8'}).trim()
+
+/** Answers are cached as they came, so a change in how they are compared needs no new recording. */
+function recorderVersion(): string {
+  const files = fs.readdirSync(import.meta.dirname).filter((name) => !/^(run|diff|normalise|.*\.test)\.ts$/.test(name))
+  const sources = files.sort().map((name) => fs.readFileSync(join(import.meta.dirname, name), 'utf8'))
+  return hash('sha256', [process.version, ...sources].join('\n')).slice(0, 12)
+}
+
+async function recordTree(tree: string): Promise<Recording> {
+  const demo = await startDemo(tree)
+  return record(demo).finally(demo.stop)
+}
+
+async function recordCommit(commit: string): Promise<Recording> {
+  const file = join(cache, `${commit}-${recorderVersion()}.recording`)
+  if (fs.existsSync(file)) return deserialize(fs.readFileSync(file))
+  say(`Recording ${commit.slice(0, 8)} ...`)
+  using folder = fs.mkdtempDisposableSync(join(cache, 'tree-'))
+  process.once('exit', folder.remove)
+  const tree = fs.realpathSync(folder.path)
+  git('archive', '--output', join(tree, 'source.tar'), commit)
+  execFileSync('tar', ['-xf', 'source.tar'], {cwd: tree})
+  fs.symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'), 'junction')
+  const recording = await recordTree(tree)
+  // Another checkout may be reading the cache, and must not find half a file.
+  fs.writeFileSync(join(tree, 'recording'), serialize(recording))
+  fs.renameSync(join(tree, 'recording'), file)
+  return recording
+}
+
+async function recordSide(commit: string | undefined): Promise<Recording> {
+  if (!commit) say('Recording the working tree ...')
+  const recording = await (commit ? recordCommit(commit) : recordTree(root))
+  const {entries, routes, unreached} = recording
+  const name = commit?.slice(0, 8) ?? 'working-tree'
+  const reached = ['GET', 'POST'].map((method) => {
+    const count = (list: string[]) => list.filter((route) => route.startsWith(method)).length
+    return `${count(routes) - count(unreached)} of ${count(routes)} ${method}`
+  })
+  const list = join(cache, `${name}-unreached.txt`)
+  fs.writeFileSync(list, `${unreached.join('\n')}\n`)
+  say(`${name}: ${entries.size} answers; reached ${reached.join(' and ')} routes; the others are in ${list}`)
+  return recording
+}
+
+const names = process.argv.slice(2)
+if (names.length < 1 || names.length > 2) {
+  say('Usage: npm run compare -- <commit> [<commit>]')
+  process.exit(2)
+}
+// Only an orderly exit stops the demo and removes its data.
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(2))
+
+const commits = names.map((name) => git('rev-parse', '--verify', '--end-of-options', `${name}^{commit}`))
+fs.mkdirSync(cache, {recursive: true, mode: 0o700})
+const before = await recordSide(commits[0])
+const after = await recordSide(commits[1])
+const found = differences(before, after)
+process.stdout.write(`\n${report(found)}`)
+if (found.length > 0) {
+  const file = join(cache, `differences-${process.pid}.txt`)
+  fs.writeFileSync(file, report(found, Number.POSITIVE_INFINITY))
+  say(`All of them are in ${file}`)
+}
+process.exitCode = found.length > 0 ? 1 : 0
