@@ -1,28 +1,13 @@
-// The example province, for tests that need many records. Writing it takes many seconds, so it is written once for each
-// state of the program.
-import {createHash} from 'node:crypto'
-import {
-  copyFileSync,
-  existsSync,
-  globSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
-import {join} from 'node:path'
-import {setTimeout as pause} from 'node:timers/promises'
+// The example province, for tests that need many records.
+import {copyFileSync} from 'node:fs'
 import {sql} from 'kysely'
 import {seedProvince} from '../../src/demo/province.ts'
 import {openDatabase} from '../../src/platform/db/dialect.ts'
-import {migrate} from '../../src/platform/db/migrator.ts'
-import {newId} from '../../src/platform/ids.ts'
 import type {Parts} from '../../src/platform/slice.ts'
 import {partsOn} from './app.ts'
 import {freshAddress} from './database.ts'
-import {type Found, watchWrites} from './written.ts'
+import {imageOf} from './example-image.ts'
+import type {Found} from './written.ts'
 
 export type Seed = (parts: Parts) => Promise<void>
 
@@ -47,7 +32,7 @@ export async function seeded(
   const address = await freshAddress()
   const isKept = seed === exampleProvince || seed === seedProvince
   if (isKept) {
-    const image = await imageOf(seed)
+    const {file: image} = await imageOf(seed === seedProvince ? 'province' : 'example')
     if (address.startsWith('sqlite:')) copyFileSync(image, address.slice('sqlite:'.length))
     else await copyInto(address, image)
   }
@@ -59,56 +44,7 @@ export async function seeded(
 }
 
 /** What the events of the example province leave untold, or without words. */
-export const foundInExample = async (): Promise<Found> =>
-  JSON.parse(readFileSync(besides(await imageOf(exampleProvince)), 'utf8'))
-
-const besides = (image: string) => `${image}.found.json`
-
-const folder = join('node_modules', '.cache', 'mukda-test')
-
-async function imageOf(seed: Seed): Promise<string> {
-  const name = seed === seedProvince ? 'province' : 'example'
-  const image = join(folder, `${name}-${stateOfProgram()}.db`)
-  mkdirSync(folder, {recursive: true})
-  // whoever comes first writes it; the others wait, but not for one that was stopped in the middle
-  for (let waited = 0; !existsSync(image) && !isFirst(`${image}.begun`) && waited < 180; waited++) await pause(1000)
-  if (existsSync(image)) return image
-  const own = join(folder, newId())
-  const db = openDatabase(`sqlite:${own}`)
-  await migrate(db)
-  const parts = partsOn(db, {keys})
-  const found = await watchWrites(parts)
-  await seed(parts)
-  writeFileSync(besides(image), JSON.stringify(found()))
-  await sql`pragma wal_checkpoint(truncate)`.execute(db)
-  await db.destroy()
-  renameSync(own, image)
-  for (const old of globSync(join(folder, `${name}-*`)))
-    if (old !== image && old !== besides(image)) rmSync(old, {force: true, recursive: true})
-  return image
-}
-
-function isFirst(mark: string): boolean {
-  try {
-    mkdirSync(mark)
-    return true
-  } catch {
-    return false
-  }
-}
-
-/** Whatever may change what is written: the program, its rules and its tables. */
-function stateOfProgram(): string {
-  const files = globSync([
-    'src/**/*.*',
-    'migrations/*',
-    'rules/**/*.json',
-    'test/support/{example,readable,written}.ts',
-  ]).sort()
-  const hash = createHash('sha256')
-  for (const file of files) hash.update(`${file} ${statSync(file).mtimeMs}\n`)
-  return hash.digest('hex').slice(0, 16)
-}
+export const foundInExample = async (): Promise<Found> => (await imageOf('example')).found
 
 /** Fills the empty tables of a server with what stands in a file. */
 export async function copyInto(address: string, image: string): Promise<void> {

@@ -1,0 +1,42 @@
+// Writes the example province into a database file: `build-example.ts <example|province> <file>`. It is a process of its
+// own so that what it loads and reads can be recorded.
+import {writeFileSync} from 'node:fs'
+import {sql} from 'kysely'
+import {seedProvince} from '../../src/demo/province.ts'
+import {openDatabase} from '../../src/platform/db/dialect.ts'
+import {migrate} from '../../src/platform/db/migrator.ts'
+import {readViews, viewsFolder} from '../../src/platform/http/read-views.ts'
+import {partsOn} from './app.ts'
+import {exampleProvince, keys} from './example.ts'
+import type {Report} from './example-image.ts'
+import {watchWrites} from './written.ts'
+
+const [name, file] = process.argv.slice(2)
+const db = openDatabase(`sqlite:${file}`)
+await migrate(db)
+const parts = partsOn(db, {keys})
+const {render} = parts
+const views = new Set<string>()
+parts.render = (view, model, lang) => {
+  const html = render(view, model, lang)
+  // only the paper within a page is stored, so styles and scripts do not count among the inputs
+  if (/<main.*\/assets\/.*<\/main>/s.test(html)) throw new Error(`The paper ${view} depends on a static file`)
+  useViewsIn(`${view} ${JSON.stringify(model)}`)
+  return html
+}
+const found = await watchWrites(parts)
+await (name === 'province' ? seedProvince : exampleProvince)(parts)
+await sql`pragma wal_checkpoint(truncate)`.execute(db)
+await db.destroy()
+writeFileSync(`${file}.report`, JSON.stringify({found: found(), views: [...views]} satisfies Report))
+
+/** Adds every template that the text names, or whose folder it gives to the `partial` helper, and what these name. */
+function useViewsIn(text: string): void {
+  const names = new Set(text.match(/[\w/-]+/g))
+  const folders = [...text.matchAll(/\(partial "([^"]+)"/g)].map(([, folder = '']) => folder)
+  for (const [name, source] of readViews(viewsFolder)) {
+    if (views.has(name) || !(names.has(name) || folders.some((folder) => name.startsWith(folder)))) continue
+    views.add(name)
+    useViewsIn(source)
+  }
+}

@@ -1,0 +1,93 @@
+// Database files that hold the example province. Building one takes most of a minute, so it is cached until the content
+// of something changes that the build loaded or read.
+import {execFile} from 'node:child_process'
+import {existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync} from 'node:fs'
+import {join, sep} from 'node:path'
+import {DatabaseSync} from 'node:sqlite'
+import {setTimeout as pause} from 'node:timers/promises'
+import {promisify} from 'node:util'
+import {fingerprint} from './fingerprint.ts'
+import type {Found} from './written.ts'
+
+/** `province` is units, officials and accounts; `example` adds the records of every module. */
+type Name = 'province' | 'example'
+/** `views`: the templates that the papers of the example may have been made from. */
+export type Report = {found: Found; views: string[]}
+type Input = [path: string, fingerprint: string]
+type Image = {file: string; found: Found; inputs: Input[]}
+
+const cache = join('node_modules', '.cache', 'mukda-test')
+const images = new Map<Name, Promise<Image>>()
+
+export function imageOf(name: Name): Promise<Image> {
+  const image = images.get(name) ?? cachedOrBuilt(name)
+  images.set(name, image)
+  return image
+}
+
+async function cachedOrBuilt(name: Name): Promise<Image> {
+  const folder = join(cache, name)
+  const ready = cachedIn(folder)
+  if (ready) return ready
+  mkdirSync(cache, {recursive: true})
+  const lock = await locked(`${folder}.lock`)
+  try {
+    return cachedIn(folder) ?? (await build(name, folder))
+  } finally {
+    lock.close()
+  }
+}
+
+function cachedIn(folder: string): Image | undefined {
+  const manifest = join(folder, 'image.json')
+  if (!existsSync(manifest)) return undefined
+  const image: Image = JSON.parse(readFileSync(manifest, 'utf8'))
+  return image.inputs.every(([path, before]) => fingerprint(path) === before) ? image : undefined
+}
+
+/** Waits until no other process builds. SQLite's lock ends with its process, so a killed build blocks nobody. */
+async function locked(file: string): Promise<DatabaseSync> {
+  const lock = new DatabaseSync(file)
+  for (;;) {
+    try {
+      lock.exec('begin immediate')
+      return lock
+    } catch (error) {
+      if ((error as {errcode?: number}).errcode !== 5) throw error
+      await pause(250)
+    }
+  }
+}
+
+async function build(name: Name, folder: string): Promise<Image> {
+  rmSync(folder, {recursive: true, force: true})
+  mkdirSync(folder)
+  const file = join(folder, `${process.pid}.db`)
+  const log = `${file}.inputs`
+  // the lock file stands for all packages, and for Node.js, which is one of them
+  const inputs = ['package.json', 'package-lock.json'].map((path): Input => [path, fingerprint(path)])
+  await promisify(execFile)(
+    process.execPath,
+    [
+      '--import=./test/support/record-inputs.ts',
+      '--import=./src/quick-start.js',
+      'test/support/build-example.ts',
+      name,
+      file,
+    ],
+    // nothing of the caller's environment may shape what all later runs use
+    {env: {NODE_ENV: 'test', TZ: 'America/New_York', INPUTS_LOG: log}},
+  )
+  const {found, views}: Report = JSON.parse(readFileSync(`${file}.report`, 'utf8'))
+  const used = new Set(views.map((name) => join('views', `${name}.hbs`)))
+  for (const row of new Set(readFileSync(log, 'utf8').trim().split('\n'))) {
+    const input: Input = JSON.parse(row)
+    const [path] = input
+    // the program reads all of `views` whatever it shows, so only the templates that were used count
+    if (path.split(sep)[0] !== 'views' || used.has(path)) inputs.push(input)
+  }
+  const image = {file, found, inputs}
+  writeFileSync(`${file}.json`, JSON.stringify(image))
+  renameSync(`${file}.json`, join(folder, 'image.json'))
+  return image
+}
