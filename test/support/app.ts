@@ -21,6 +21,9 @@ type Options = {today?: string; slices?: Slice[]; demo?: boolean; log?: Parts['l
 export const testParts = async (t: ExecutionContext, options: Options = {}): Promise<Parts> =>
   partsOn(await freshDatabase(t), options)
 
+/** One renderer for all tests of a process, so that each template is compiled once. */
+let render: Parts['render'] | undefined
+
 /** The same with a database that is already open. */
 export function partsOn(db: Parts['db'], options: Options = {}): Parts {
   const config = readConfig({DATA_DIR: '/nonexistent', LOG_LEVEL: 'silent'}, {demo: options.demo === true})
@@ -32,6 +35,8 @@ export function partsOn(db: Parts['db'], options: Options = {}): Parts {
     log,
     clock: clockOn(options.today ?? testDay),
   })
+  render ??= parts.render
+  parts.render = render
   parts.listeners.push(inWords)
   return parts
 }
