@@ -22,15 +22,16 @@ export async function axe(page: Page, within?: string): Promise<string[]> {
   )
 }
 
-/** Whether one must scroll sideways to read the page, and because of what. */
-export const tooWide = (page: Page): Promise<string[]> =>
-  page.evaluate(`(() => {
+export const tooWideScript = `(() => {
     const {scrollWidth, clientWidth} = document.documentElement
     if (scrollWidth <= clientWidth) return []
     const wide = [...document.querySelectorAll('body *')]
       .filter((element) => element.getBoundingClientRect().right > clientWidth + 1)
     return [scrollWidth + ' px wide on ' + clientWidth + ': ' + wide.at(-1)?.outerHTML.slice(0, 120)]
-  })()`)
+  })()`
+
+/** Whether one must scroll sideways to read the page, and because of what. */
+export const tooWide = (page: Page): Promise<string[]> => page.evaluate(tooWideScript)
 
 /** The faces of Sarabun that came, such as `Sarabun 700`. */
 export const facesLoaded = (page: Page): Promise<string[]> =>

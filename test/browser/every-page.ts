@@ -1,13 +1,15 @@
 import test from 'ava'
-import type {Page} from 'playwright-core'
 import {htmlProblems, newIn} from '../support/html.ts'
-import {axe, tooWide} from './checks.ts'
-import {bring, contentOnly, desk, openAll, phone} from './soundness.ts'
+import {axe} from './checks.ts'
+import {desk, layOut, phone} from './soundness.ts'
 import {houseFor} from './support.ts'
 import {walk} from './walk.ts'
 
-/** Elements with values for scripts are as these make them only where the page itself was opened. */
-const isOfScripts = (kind: string): boolean => /^[^<]* data-/.test(kind)
+/**
+ * Elements with values for scripts are as these make them only where the page itself was opened. `data-label`, which
+ * most tables have, is for the stylesheet.
+ */
+const isOfScripts = (kind: string): boolean => /^[^<]* data-(?!label )/.test(kind)
 
 /**
  * One test for each who goes everywhere his pages lead to. The first who comes to a page looks at it, and another if it
@@ -41,22 +43,21 @@ export function everyPage(lang: 'th' | 'en'): void {
         if (!isFirst && !hasNew && opened.has(pattern)) continue
         opened.add(pattern)
         const isWhole = isFirst || kinds.some(isOfScripts)
-        const show = (page: Page) => (isWhole ? page.goto(address) : bring(page, marked))
+        const brought = isWhole ? undefined : marked
+        const forAxe = hasNew ? (isFirst ? 'all' : 'content') : 'nothing'
 
         const found = status === 200 ? [] : [`answers ${status}`]
-        await show(narrow)
-        await openAll(narrow)
-        found.push(...(await tooWide(narrow)))
+        if (isWhole) await narrow.goto(address)
+        found.push(
+          ...(await layOut(narrow, {html: brought, on: 'phone', leave: looked === narrow ? forAxe : 'nothing'})),
+        )
         // the markup is the same in both languages
         if (lang === 'th') found.push(...(await htmlProblems(html)))
         if (looked !== narrow && (isFirst || hasNew)) {
-          await show(looked)
-          await openAll(looked, 'but menus')
+          if (isWhole) await looked.goto(address)
+          await layOut(looked, {html: brought, on: 'desk', leave: forAxe})
         }
-        if (hasNew) {
-          if (!isFirst) await contentOnly(looked)
-          found.push(...(await axe(looked, isWhole ? undefined : '[data-new]')))
-        }
+        if (hasNew) found.push(...(await axe(looked, isWhole ? undefined : '[data-new]')))
         problems.push(...found.map((problem) => `${address} (${pattern}): ${problem}`))
       }
       t.log(`${patterns.length} pages: ${patterns.join(', ')}`)
