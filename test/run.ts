@@ -1,17 +1,24 @@
-// `npm test`: checks types and style, then runs the tests on the embedded database, on MariaDB and in a browser, as far
-// as these are installed.
+// `npm test [names]` and `npm run test:all [names]`. CONTRIBUTING.md says what each of them runs.
 import {spawn} from 'node:child_process'
-import {globSync} from 'node:fs'
-import {tmpdir} from 'node:os'
-import {join} from 'node:path'
+import {mkdirSync, rmSync, writeFileSync} from 'node:fs'
+import {availableParallelism, totalmem} from 'node:os'
+import {join, normalize, resolve} from 'node:path'
+import {parseArgs} from 'node:util'
 import {installed} from './support/installed.ts'
-import {privateServer} from './support/mariadb.ts'
-import {testsOfDatabase} from './support/needs-database.ts'
 import {type Outcome, outcomeOf, summary} from './support/outcome.ts'
+import {readRecords, redundantOnServer} from './support/statements.ts'
+import {allTestFiles, importersOf, isNamed} from './support/test-files.ts'
 
-const ci = process.env.CI === 'true'
+const {values: options, positionals: names} = parseArgs({
+  options: {all: {type: 'boolean'}, 'after-quick': {type: 'boolean'}},
+  allowPositionals: true,
+})
 const begun = performance.now()
 const bin = (name: string) => join('node_modules', '.bin', name)
+const records = join('node_modules', '.cache', 'mukda-test', 'statements')
+
+/** Tests also wait for other programs, so there are more processes than cores. Each may take a gigabyte. */
+const atOnce = Math.max(1, Math.min(availableParallelism() + 1, Math.floor(totalmem() / 1.5e9)))
 
 type Job = {title: string; command: string; args: string[]; env?: Record<string, string>}
 
@@ -20,77 +27,125 @@ const outcomes: Outcome[] = []
 /** Runs a command and shows what it printed once it has ended, so that what runs beside it does not mix in. */
 function run({title, command, args, env}: Job, place: number): Promise<void> {
   const from = performance.now()
-  return new Promise((resolve) => {
+  return new Promise((done) => {
     const child = spawn(command, args, {env: {...process.env, FORCE_COLOR: '0', TEST_PLACE: String(place), ...env}})
     let out = ''
-    for (const stream of [child.stdout, child.stderr])
-      stream.on('data', (chunk: Buffer) => {
-        out += chunk
-      })
+    const print = (chunk: unknown) => {
+      out += chunk
+    }
+    for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', print)
+    child.on('error', print)
     child.on('close', (code) => {
       outcomes.push(outcomeOf(title, out, code ?? 1))
       process.stdout.write(`\n── ${title}: ${Math.round((performance.now() - from) / 1000)} s\n${out}`)
-      resolve()
+      done()
     })
   })
 }
 
-/** Tests wait for databases, browsers and other programs: four at once keep two processors busy. */
-async function runAll(jobs: Job[], atOnce = 4): Promise<void> {
-  const takeOn = async (place: number) => {
-    for (let job = jobs.shift(); job; job = jobs.shift()) await run(job, place)
-  }
-  await Promise.all(Array.from({length: atOnce}, (_, place) => takeOn(place)))
+const free = Array.from({length: atOnce}, (_, place) => place)
+const waiting: ((place: number) => void)[] = []
+
+/** Runs a job as soon as a place is free, in the order of the calls. */
+async function start(job: Job): Promise<void> {
+  const place = free.shift() ?? (await new Promise<number>((take) => waiting.push(take)))
+  await run(job, place)
+  const next = waiting.shift()
+  if (next) next(place)
+  else free.push(place)
 }
 
-function skip(title: string, how: string) {
-  process.stdout.write(`\n── ${title}: skipped. ${how}\n`)
-  outcomes.push({title, passed: 0, skipped: 1, failed: ci ? [`${title} is not installed`] : [], times: []})
+function skip(title: string, packages: string): void {
+  process.stdout.write(`\n── ${title}: skipped. Install it with: apt-get install ${packages}\n`)
+  const failed = options.all && process.env.CI === 'true' ? [`${title} is not installed`] : []
+  outcomes.push({title, passed: 0, skipped: 1, failed, times: []})
 }
 
 const common = {
   NODE_ENV: 'test',
   // many processes load the whole program; a shared cache of compiled code halves the time that takes
-  NODE_COMPILE_CACHE: join(tmpdir(), 'mukda-test-code'),
+  NODE_COMPILE_CACHE: resolve('node_modules', '.cache', 'mukda'),
   TZ: 'America/New_York',
 }
 
-/** Jobs for these files, which share `parts` processes: loading the program takes longer than most tests. */
-function together(title: string, files: string[], parts: number, env: Record<string, string> = {}): Job[] {
-  return Array.from({length: parts}, (_, part) => ({
-    title: `${title}, part ${part + 1} of ${parts}`,
+/** Runs the files in few processes, because loading the program takes longer than most tests. */
+function together(title: string, files: string[], env: Record<string, string> = {}) {
+  const count = Math.min(atOnce, Math.ceil(files.length / 8))
+  const jobs = Array.from({length: count}, (_, part) => ({
+    title: count > 1 ? `${title}, part ${part + 1} of ${count}` : title,
     command: bin('ava'),
     args: ['test/together.ts'],
-    env: {...common, ...env, TEST_FILES: files.filter((_, at) => at % parts === part).join(' ')},
+    env: {...common, ...env, TEST_FILES: files.filter((_, at) => at % count === part).join(' ')},
   }))
+  return Promise.all(jobs.map(start))
 }
 
-const allFiles = globSync('test/**/*.test.ts').sort()
-const browserFiles = allFiles.filter((file) => file.startsWith(join('test', 'browser')))
-const others = allFiles.filter((file) => !browserFiles.includes(file))
+const everyFile = allTestFiles()
+const unknown = names.filter((name) => !everyFile.some((file) => isNamed(file, name)))
+if (unknown.length > 0) {
+  process.stderr.write(`No folder or test file below test/ is called ${unknown.join(' or ')}.\n`)
+  process.exit(2)
+}
+const isWhole = names.length === 0
+const chosen = everyFile.filter((file) => isWhole || names.some((name) => isNamed(file, name)))
+const inBrowser = importersOf('test/browser/browser.ts', chosen)
+const inNode = chosen.filter((file) => !inBrowser.includes(file))
+const quickWalk = normalize('test/browser/plain-pages.test.ts')
+// a browser test that is asked for by its path, or as `browser`, runs in `npm test` too
+const isQuick = (file: string) => (isWhole ? file === quickWalk : names.some((name) => /browser/.test(name)))
 
-const jobs: Job[] = [
-  {title: 'types', command: bin('tsc'), args: ['-p', '.', '--singleThreaded'], env: {GOGC: '800'}},
-  {title: 'style', command: bin('biome'), args: ['check', '--error-on-warnings']},
-]
-if (installed('chromium-headless-shell') || installed('chromium')) {
+async function browser(files: string[]): Promise<unknown> {
+  if (files.length === 0) return
+  if (!installed('chromium-headless-shell') && !installed('chromium'))
+    return skip('browser', 'chromium-headless-shell fonts-thai-tlwg')
   // the walks through all pages take longest, so they begin first and by themselves
-  const walks = browserFiles.filter((file) => file.includes('every-page'))
-  for (const file of walks) jobs.push({title: file, command: bin('ava'), args: [file], env: common})
-  const ways = browserFiles.filter((file) => !walks.includes(file))
-  jobs.push(...together('browser', ways, 4))
-} else skip('browser', 'Install it with: apt-get install chromium-headless-shell fonts-thai-tlwg')
+  const walks = importersOf('test/browser/every-page.ts', files)
+  const others = files.filter((file) => !walks.includes(file))
+  return Promise.all([...walks.map((file) => together(file, [file])), together('browser', others)])
+}
 
-const server = installed('mariadbd') ? await privateServer() : null
-const onServer = server && {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket}
-if (onServer) jobs.push(...together('MariaDB', testsOfDatabase(), 5, onServer))
-else skip('MariaDB', 'Install it with: apt-get install mariadb-server')
+function quick(): Promise<unknown> {
+  rmSync(records, {recursive: true, force: true})
+  mkdirSync(records, {recursive: true})
+  return Promise.all([
+    start({title: 'types', command: bin('tsc'), args: ['-p', '.', '--singleThreaded'], env: {GOGC: '800'}}),
+    start({title: 'style', command: bin('biome'), args: ['check', '--error-on-warnings']}),
+    browser(inBrowser.filter(isQuick)),
+    together('embedded database', inNode, {TEST_SLOW: 'skip', TEST_RECORDS: records}),
+  ])
+}
 
-jobs.push(...together('embedded database', others, 5))
-if (!installed('soffice') || !installed('pdftotext'))
-  skip('papers in Word', 'Install it with: apt-get install libreoffice-writer poppler-utils fonts-thai-tlwg')
+/** @param recorded ends when the embedded tests have said which statements each of them sends */
+async function mariadb(recorded: unknown): Promise<void> {
+  const files = importersOf('test/support/database.ts', inNode)
+  if (files.length === 0) return
+  if (!installed('mariadbd')) return skip('MariaDB', 'mariadb-server')
+  await recorded
+  mkdirSync(records, {recursive: true})
+  const redundant = join(records, 'redundant.json')
+  writeFileSync(
+    redundant,
+    JSON.stringify(redundantOnServer(readRecords(records).filter(({file}) => files.includes(file)))),
+  )
+  const server = await (await import('./support/mariadb.ts')).privateServer()
+  const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket, TEST_SKIP: redundant}
+  await together('MariaDB', files, env).finally(server.stop)
+}
 
-await runAll(jobs)
-await server?.stop()
+function rest(recorded: unknown): Promise<unknown> {
+  if (!installed('soffice') || !installed('pdftotext'))
+    skip('papers in Word', 'libreoffice-writer poppler-utils fonts-thai-tlwg')
+  const script = (title: string, ...args: string[]) => isWhole && start({title, command: process.execPath, args})
+  return Promise.all([
+    browser(inBrowser.filter((file) => !isQuick(file))),
+    together('slow tests', importersOf('test/support/slow.ts', inNode), {TEST_SLOW: 'only'}),
+    script('description for programs', 'test/describe/run.ts', '--check'),
+    script('package', 'test/package.ts'),
+    mariadb(recorded),
+  ])
+}
+
+const first = options['after-quick'] ? undefined : quick()
+await Promise.all([first, options.all && rest(first)])
 process.stdout.write(summary(outcomes, performance.now() - begun))
 process.exitCode = outcomes.some(({failed}) => failed.length > 0) ? 1 : 0

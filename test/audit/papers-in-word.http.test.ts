@@ -8,7 +8,7 @@ import {onceOf} from '../support/database.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {meant} from '../support/html.ts'
 import {signedIn} from '../support/people.ts'
-import {convertible, documentOf, pagesOf} from '../support/word.ts'
+import {documentOf, inLibreOffice, pagesOf} from '../support/word.ts'
 
 /**
  * All print pages, except the disclosure of an impairment and the copies of a secret item: the example has none, and
@@ -287,9 +287,7 @@ once('every run of every file is set in TH Sarabun New, for Latin and for Thai',
   }
 })
 
-const inLibreOffice = convertible || process.env.CI === 'true' ? once : test.serial.skip
-
-inLibreOffice('each opens in LibreOffice, and its text is the text of the print page', async (t) => {
+inLibreOffice(test)('each opens in LibreOffice, and its text is the text of the print page', async (t) => {
   t.timeout(240_000)
   const {papers} = house
   const thai = papers

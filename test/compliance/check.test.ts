@@ -8,7 +8,7 @@ import type {Parts} from '../../src/platform/slice.ts'
 import {addDays} from '../../src/platform/thai/day.ts'
 import {inWork} from '../../src/platform/work.ts'
 import {testParts} from '../support/app.ts'
-import {runs} from '../support/database.ts'
+import {onBoth, runs} from '../support/database.ts'
 import {changeOfficial, officialIn, onDay, unitIn, withoutRule} from './support.ts'
 
 const absence = 'civil-service/absence-over-15-days'
@@ -97,7 +97,7 @@ test('a burst of changes plans one check, and only what changed is judged', asyn
   t.like(await checkAll(parts), {judged: 12, changed: 3})
 })
 
-test('more than five hundred changes at once are a walk over everything', async (t) => {
+onBoth(test)('more than five hundred changes at once are a walk over everything', async (t) => {
   const {parts, unit} = await province(t)
   const id = await officialIn(parts, unit)
   const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
@@ -290,7 +290,7 @@ test('looking only at what can have changed finds what a full check finds, throu
   )
 })
 
-test('an import of more officials than a statement holds values marks them all at once', async (t) => {
+onBoth(test)('an import of more officials than a statement holds values marks them all at once', async (t) => {
   const {parts} = await province(t)
   const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
   await inWork(parts, caller, async (work) => {

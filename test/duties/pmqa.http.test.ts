@@ -9,12 +9,11 @@ import {judgedPmqa} from '../../src/duties/pmqa/judged.ts'
 import {profileParts, room} from '../../src/duties/pmqa/pmqa.ts'
 import {formatDay} from '../../src/platform/thai/buddhist-date.ts'
 import {sent} from '../support/agreements.ts'
-import {onceOf} from '../support/database.ts'
 import {htmlProblems} from '../support/html.ts'
 import {officialIn} from '../support/officials.ts'
 import {formOf, panelOf, pmqaOffice, texts} from '../support/pmqa.ts'
 import {pdfNamed} from '../support/stored-files.ts'
-import {convertible, pagesOf} from '../support/word.ts'
+import {inLibreOffice, pagesOf} from '../support/word.ts'
 
 type Office = Awaited<ReturnType<typeof pmqaOffice>>
 
@@ -244,40 +243,39 @@ test('the score is reported in the province’s agreement without being typed', 
   t.like(await result(), {value: 3_222_000, score: 5_555_000})
 })
 
-if (convertible)
-  onceOf(test)('the longest answers keep to two pages in LibreOffice', async (t) => {
-    t.timeout(180_000)
-    const {parts, hr, year, answer, bySystem} = await pmqaOffice(t)
-    const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)
-    const taking = (lines: number) => {
-      const letters = prose.match(/\P{Mn}\p{Mn}*/gu) ?? []
-      return letters.slice(0, lines * room.letters - room.indent).join('')
-    }
-    const cases = {
-      '2.2': taking(room.lines / 3),
-      '7.6': Array(room.lines / 3)
-        .fill(taking(1))
-        .join('\n'),
-    }
-    async function word(address: string) {
-      const file = await fetch(`${hr.url}${address}/pmqa/print?as=word`, {headers: {cookie: hr.cookie}})
-      return new Uint8Array(await file.arrayBuffer())
-    }
-    const files = []
-    for (const [code, text] of Object.entries(cases)) {
-      const link = {form: 'link', title: prose.slice(0, 240), url: 'https://example.org/a'} as const
-      const {id} = await year.item(code)
-      await bySystem((work) => addEvidence(work, parts, id, link))
-      const {address} = await answer(code, all, {
-        approach: text,
-        deployment: text,
-        outcome: text,
-        ties: [...profileParts],
-      })
-      files.push(await word(address))
-    }
-    const [first, second, whole] = pagesOf([...files, await word(year.address)])
-    t.deepEqual([first?.length, second?.length], [2, 2])
-    const pageOf = (code: string) => whole?.findIndex((page) => page.includes(`\n${code} `)) ?? 0
-    t.deepEqual([pageOf('2.3') - pageOf('2.2'), (whole?.length ?? 0) - pageOf('7.6')], [2, 2])
-  })
+inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', async (t) => {
+  t.timeout(180_000)
+  const {parts, hr, year, answer, bySystem} = await pmqaOffice(t)
+  const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)
+  const taking = (lines: number) => {
+    const letters = prose.match(/\P{Mn}\p{Mn}*/gu) ?? []
+    return letters.slice(0, lines * room.letters - room.indent).join('')
+  }
+  const cases = {
+    '2.2': taking(room.lines / 3),
+    '7.6': Array(room.lines / 3)
+      .fill(taking(1))
+      .join('\n'),
+  }
+  async function word(address: string) {
+    const file = await fetch(`${hr.url}${address}/pmqa/print?as=word`, {headers: {cookie: hr.cookie}})
+    return new Uint8Array(await file.arrayBuffer())
+  }
+  const files = []
+  for (const [code, text] of Object.entries(cases)) {
+    const link = {form: 'link', title: prose.slice(0, 240), url: 'https://example.org/a'} as const
+    const {id} = await year.item(code)
+    await bySystem((work) => addEvidence(work, parts, id, link))
+    const {address} = await answer(code, all, {
+      approach: text,
+      deployment: text,
+      outcome: text,
+      ties: [...profileParts],
+    })
+    files.push(await word(address))
+  }
+  const [first, second, whole] = pagesOf([...files, await word(year.address)])
+  t.deepEqual([first?.length, second?.length], [2, 2])
+  const pageOf = (code: string) => whole?.findIndex((page) => page.includes(`\n${code} `)) ?? 0
+  t.deepEqual([pageOf('2.3') - pageOf('2.2'), (whole?.length ?? 0) - pageOf('7.6')], [2, 2])
+})

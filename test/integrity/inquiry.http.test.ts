@@ -1,6 +1,7 @@
 import {hash} from 'node:crypto'
 import test from 'ava'
 import {newStepAddress} from '../../src/integrity/docket/docket.ts'
+import {onBoth} from '../support/database.ts'
 import {refusedAt} from '../support/dockets.ts'
 import {charge, inquiryOffice, report} from '../support/inquiries.ts'
 
@@ -264,7 +265,7 @@ test('a minor inquiry that finds a serious offence, and proceedings begun anew, 
   t.deepEqual([await next(), await opens(chair, lawyer, other)], [['meeting'], [true, false, true]])
 })
 
-test('a minor case that was heard can still become a serious one, with the longest texts', async (t) => {
+onBoth(test)('a minor case that was heard can still become a serious one, with the longest texts', async (t) => {
   const {caseOf} = await inquiryOffice(t)
   const {take, appoint, inquire, paper} = await caseOf('minor')
   await take('charged', {...charge, act: 'ก'.repeat(8000), words: 'ข'.repeat(20_000)})

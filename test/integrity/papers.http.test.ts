@@ -7,14 +7,13 @@ import {readSheet} from '../../src/platform/documents/sheet-html.ts'
 import {wordFile} from '../../src/platform/documents/word.ts'
 import {onceOf} from '../support/database.ts'
 import {docketOffice} from '../support/dockets.ts'
-import {convertible, pagesOf} from '../support/word.ts'
+import {inLibreOffice, pagesOf} from '../support/word.ts'
 
 const once = onceOf(test)
-const inLibreOffice = convertible || process.env.CI === 'true' ? once : test.serial.skip
 
 const marks = (html: string) => html.match(/<p class="secrecy" data-label="ลับ">/g)?.length
 
-inLibreOffice('every page of each form of paper is marked secret in Word, above and below', async (t) => {
+inLibreOffice(test)('every page of each form of paper is marked secret in Word, above and below', async (t) => {
   t.timeout(240_000)
   const {docket, bySystem, parts, officer} = await docketOffice(t)
   const {id, address} = await docket()

@@ -2,6 +2,7 @@ import test from 'ava'
 import {officialsCalled} from '../../src/personnel/index.ts'
 import {wholeNumber} from '../../src/platform/http/fields.ts'
 import {planJob, runJobs} from '../../src/platform/jobs/index.ts'
+import {onBoth} from '../support/database.ts'
 import {hrDesk} from '../support/hr-desk.ts'
 import {correct, officialIn} from '../support/official-form.ts'
 
@@ -24,20 +25,28 @@ test('a form stores clean values, and the name is found with the surname first',
   t.is(wholeNumber(0, 20).parse('\u200e๑๑.0'), 11)
 })
 
-test('names that an earlier version stored with slips are found and sorted once their keys are renewed', async (t) => {
-  const {parts, hr, official, province, treasury, page, file} = await hrDesk(t)
-  const other = await officialIn(parts, 2, treasury, {firstName: 'ขวัญ'})
-  const old = {firstName: `${ee}ก้ว`, surname: `${ee}สงดี`, positionTitle: `นักวิชาการ${ee}รงงาน`, retiresOn: '2050-10-01'}
-  await parts.db.updateTable('official').set(old).where('id', '=', official.id).execute()
-  await planJob(parts.db, {kind: 'personnel.renew-keys'})
-  await runJobs(parts)
-  const found = async (q: string) => (await page(sought('officials', q))).items.map(({id}: {id: string}) => id)
-  t.deepEqual(await found('แสงดี แก้ว'), [official.id])
-  t.deepEqual(await found(''), [official.id, other.id])
-  t.like(await file(), {...old, version: 1})
-  t.is((await officialsCalled(parts.db, province, ['แก้ว แสงดี'])).get('แก้ว แสงดี')?.length, 1)
-  t.is((await correct(hr, official.id, {education: 'ปริญญาโท'})).status, 303, 'his post has not changed')
-})
+onBoth(test)(
+  'names that an earlier version stored with slips are found and sorted once their keys are renewed',
+  async (t) => {
+    const {parts, hr, official, province, treasury, page, file} = await hrDesk(t)
+    const other = await officialIn(parts, 2, treasury, {firstName: 'ขวัญ'})
+    const old = {
+      firstName: `${ee}ก้ว`,
+      surname: `${ee}สงดี`,
+      positionTitle: `นักวิชาการ${ee}รงงาน`,
+      retiresOn: '2050-10-01',
+    }
+    await parts.db.updateTable('official').set(old).where('id', '=', official.id).execute()
+    await planJob(parts.db, {kind: 'personnel.renew-keys'})
+    await runJobs(parts)
+    const found = async (q: string) => (await page(sought('officials', q))).items.map(({id}: {id: string}) => id)
+    t.deepEqual(await found('แสงดี แก้ว'), [official.id])
+    t.deepEqual(await found(''), [official.id, other.id])
+    t.like(await file(), {...old, version: 1})
+    t.is((await officialsCalled(parts.db, province, ['แก้ว แสงดี'])).get('แก้ว แสงดี')?.length, 1)
+    t.is((await correct(hr, official.id, {education: 'ปริญญาโท'})).status, 303, 'his post has not changed')
+  },
+)
 
 test('a text without a search key is found in either kind of digits, and with its slips', async (t) => {
   const {parts, record, page} = await hrDesk(t)

@@ -1,11 +1,34 @@
 // What test files import in place of AVA when `test/together.ts` runs them: it keeps their tests until all files are
 // loaded, because AVA takes none after the first has begun.
+import {readFileSync} from 'node:fs'
+import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
+import {marks} from './marks.ts'
+import {recordStatements} from './statements.ts'
 
 type Exec = (t: ExecutionContext, ...given: unknown[]) => unknown
 type Run = Exec | {exec: Exec; title?: (raw?: string, ...given: unknown[]) => string}
 
 const kept: (() => void)[] = []
+
+// the runner sets these for each of its passes; without them every test runs
+const {TEST_SLOW, TEST_SKIP, TEST_RECORDS} = process.env
+const skipped = new Set<string>(TEST_SKIP ? JSON.parse(readFileSync(TEST_SKIP, 'utf8')) : [])
+const recorder = TEST_RECORDS ? recordStatements(TEST_RECORDS) : undefined
+
+const isInThisPass = (title: string) => !skipped.has(title) && TEST_SLOW !== (marks.has('slow') ? 'skip' : 'only')
+
+/** A test that never runs on MariaDB is not recorded, because it cannot stand in for another one there. */
+function recorded(file: string, title: string, exec: Exec): Exec {
+  if (!recorder || marks.has('embedded-only')) return exec
+  // the same statements may behave differently on a server when they come at once, or with random values
+  const always = marks.has('both-databases') || /Promise\.(all|race|any)|fc\.assert/.test(String(exec))
+  return async (t, ...given) => {
+    recorder.begin()
+    await exec(t, ...given)
+    recorder.end({file: join('test', file), title, always})
+  }
+}
 
 /**
  * A `test` whose titles begin with the file they stand in. Tests run one after another, because their files share a
@@ -37,13 +60,15 @@ export function testOf(file: string) {
       const raw = typeof all[0] === 'string' ? (all.shift() as string) : undefined
       const [run, ...given] = all as [Run, ...unknown[]]
       const {exec, title}: Exclude<Run, Exec> = typeof run === 'function' ? {exec: run} : run
-      const within = around(exec)
-      kept.push(() => declare(`${file} › ${title?.(raw, ...given) ?? raw}`, within, ...given))
+      const name = `${file} › ${title?.(raw, ...given) ?? raw}`
+      if (!isInThisPass(name)) return
+      const within = around(recorded(file, name, exec))
+      kept.push(() => declare(name, within, ...given))
     }
   const one = test.serial as (title: string, exec: Exec, ...given: unknown[]) => void
   return Object.assign(keeping(one), {
     serial: Object.assign(keeping(one), {
-      skip: (title: string) => kept.push(() => test.skip(`${file} › ${title}`, () => {})),
+      skip: (title: string) => isInThisPass(title) && kept.push(() => test.skip(`${file} › ${title}`, () => {})),
     }),
     before: (hook: Exec) => before.push(hook),
     afterEach: {always: (hook: Exec) => afterEach.push(hook)},
@@ -67,4 +92,6 @@ async function inTurn(hooks: Exec[], t: ExecutionContext): Promise<void> {
 
 export function declareAll(): void {
   for (const declare of kept) declare()
+  // AVA fails a run without tests
+  if (kept.length === 0) test.skip('these files have no test for this pass', () => {})
 }

@@ -8,6 +8,7 @@ import type {Database} from '../../src/platform/db/database.ts'
 import {openDatabase} from '../../src/platform/db/dialect.ts'
 import {migrate} from '../../src/platform/db/migrator.ts'
 import {newId} from '../../src/platform/ids.ts'
+import {marked} from './marks.ts'
 
 /** `mysql://...` of a private server, without a database name, if the test runner sets it; else tests use a file. */
 const server = process.env.TEST_DATABASE_SERVER
@@ -16,7 +17,10 @@ const socket = process.env.TEST_DATABASE_SOCKET
 const addressOf = (name: string): string => `${server}/${name}${socket ? `?socketPath=${socket}` : ''}`
 
 /** For tests whose result is the same on every database: they run on the embedded one only. */
-export const onceOf = (test: TestFn): TestFn => (server ? () => {} : test.serial) as TestFn
+export const onceOf = (test: TestFn): TestFn => marked('embedded-only', server ? () => {} : test.serial)
+
+/** For tests of values that the databases may treat differently: they run on both, whoever else sends their statements. */
+export const onBoth = (test: TestFn): TestFn => marked('both-databases', test.serial)
 
 /** For tests of what only a server can do. */
 export const onServer = (test: TestFn): TestFn => (server ? test : () => {}) as TestFn

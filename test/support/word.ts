@@ -3,8 +3,11 @@ import {execFileSync} from 'node:child_process'
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
+import type {TestFn} from 'ava'
 import {openParts} from '../../src/platform/sheets/zip-parts.ts'
+import {onceOf} from './database.ts'
 import {installed} from './installed.ts'
+import {slow} from './slow.ts'
 
 /** The text of one part of a Word file. */
 export async function partOf(file: Uint8Array, name: string): Promise<string> {
@@ -14,7 +17,11 @@ export async function partOf(file: Uint8Array, name: string): Promise<string> {
 
 export const documentOf = (file: Uint8Array): Promise<string> => partOf(file, 'word/document.xml')
 
-export const convertible = installed('soffice') !== undefined && installed('pdftotext') !== undefined
+const convertible = installed('soffice') !== undefined && installed('pdftotext') !== undefined
+
+/** For tests that call `pagesOf`: they run in `npm run test:all`, once, where LibreOffice is installed. */
+export const inLibreOffice = (test: TestFn): TestFn =>
+  slow(convertible ? onceOf(test) : (test.serial.skip as unknown as TestFn))
 
 /** The pages of each file as LibreOffice prints them. All files are converted in one call, with a separate profile. */
 export function pagesOf(files: readonly Uint8Array[]): string[][] {

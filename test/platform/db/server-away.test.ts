@@ -8,8 +8,9 @@ import {sql} from 'kysely'
 import {openDatabase} from '../../../src/platform/db/dialect.ts'
 import {installed} from '../../support/installed.ts'
 import {asCluster, type PrivateServer, privateServer} from '../../support/mariadb.ts'
+import {slow} from '../../support/slow.ts'
 
-const test = (installed('mariadbd') ? anyTest.serial : anyTest.serial.skip) as TestFn
+const test = slow((installed('mariadbd') ? anyTest.serial : anyTest.serial.skip) as TestFn)
 
 /** A server that belongs to this test alone, with an empty database. */
 async function databaseServer(

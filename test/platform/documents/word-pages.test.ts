@@ -2,15 +2,12 @@ import test from 'ava'
 import {withThaiDigits} from '../../../src/platform/documents/digits.ts'
 import {readSheet, write} from '../../../src/platform/documents/sheet-html.ts'
 import {wordFile} from '../../../src/platform/documents/word.ts'
-import {onceOf} from '../../support/database.ts'
 import {isBare, longPapers, numberedPaper, numbersIn} from '../../support/long-papers.ts'
-import {convertible, pagesOf} from '../../support/word.ts'
-
-const inLibreOffice = convertible || process.env.CI === 'true' ? onceOf(test) : test.serial.skip
+import {inLibreOffice, pagesOf} from '../../support/word.ts'
 
 const sheet = (inside: string) => readSheet(`<main class="sheet">${inside}</main>`)
 
-inLibreOffice('no page of a Word file is blank or bears only a signature, and no number is broken', async (t) => {
+inLibreOffice(test)('no page of a Word file is blank or bears only a signature, and no number is broken', async (t) => {
   t.timeout(240_000)
   const papers = longPapers([18, 20, 21])
   const numbered = [sheet(numberedPaper), withThaiDigits(sheet(numberedPaper))]

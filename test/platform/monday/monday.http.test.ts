@@ -13,7 +13,7 @@ import {committeeOf, seat, send} from '../../support/meetings.ts'
 import {person, signedIn} from '../../support/people.ts'
 import {giveAddress, withMail} from '../../support/smtp.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
-import {convertible, pagesOf} from '../../support/word.ts'
+import {inLibreOffice, pagesOf} from '../../support/word.ts'
 
 const newsOf = (part: MondayNews['part'], texts: string[]): MondayNews => ({
   part,
@@ -50,30 +50,29 @@ onceOf(test)('a part that is shown whole needs no line for the more', (t) => {
   )
 })
 
-if (convertible)
-  onceOf(test)('the Word file is one page, however much there is', async (t) => {
-    const parts = await testParts(t)
-    const {cookie} = await person(parts, {roles: ['governor']})
-    const {url} = await serve(t, parts)
-    const {slices} = parts
-    const files: Uint8Array[] = []
-    for (const text of [
-      'สั้น',
-      'การเบิกจ่ายเงินงบประมาณของสำนักงานจังหวัดประจำปีงบ',
-      'รายงานผลการตรวจสอบ '.repeat(40),
-      'W'.repeat(900),
-    ]) {
-      const monday = async () => mondayParts.map((part) => newsOf(part, Array(500).fill(text)))
-      parts.slices = [...slices, {name: 'much', monday}]
-      files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
-    }
-    parts.slices = [...slices, {name: 'full', monday: async () => full}]
-    files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
-    t.deepEqual(
-      pagesOf(files).map(({length}) => length),
-      [1, 1, 1, 1, 1],
-    )
-  })
+inLibreOffice(test)('the Word file is one page, however much there is', async (t) => {
+  const parts = await testParts(t)
+  const {cookie} = await person(parts, {roles: ['governor']})
+  const {url} = await serve(t, parts)
+  const {slices} = parts
+  const files: Uint8Array[] = []
+  for (const text of [
+    'สั้น',
+    'การเบิกจ่ายเงินงบประมาณของสำนักงานจังหวัดประจำปีงบ',
+    'รายงานผลการตรวจสอบ '.repeat(40),
+    'W'.repeat(900),
+  ]) {
+    const monday = async () => mondayParts.map((part) => newsOf(part, Array(500).fill(text)))
+    parts.slices = [...slices, {name: 'much', monday}]
+    files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
+  }
+  parts.slices = [...slices, {name: 'full', monday: async () => full}]
+  files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
+  t.deepEqual(
+    pagesOf(files).map(({length}) => length),
+    [1, 1, 1, 1, 1],
+  )
+})
 
 type Part = {count: number; items: {label: string; href: string}[]}
 

@@ -7,36 +7,39 @@ import {addDays} from '../../../src/platform/thai/day.ts'
 import {inWork} from '../../../src/platform/work.ts'
 import {auditOffice} from '../../support/audit-office.ts'
 import {centreOffice} from '../../support/centre.ts'
-import {onceOf} from '../../support/database.ts'
+import {onBoth, onceOf} from '../../support/database.ts'
 import {audited, past} from '../../support/findings.ts'
 import {officialIn} from '../../support/officials.ts'
 import {found, searchFor, shelve} from '../../support/search.ts'
 
-test('a finding is found by parts of its words however they are typed, at once and after the night', async (t) => {
-  const {parts, auditor, add} = await audited(t)
-  const address = await add({title: 'น้ำมันเชื้อเพลิงของแขวงขาดบัญชี 120 ลิตร', cause: 'ไม่บันทึกใน GFMIS ครบ 100%'})
-  await add()
-  const ways = [
-    'เชื้อเพ',
-    'ลิตร ขาดบัญ',
-    '๑๒๐',
-    'เเขวง',
-    'น\u0e4d\u0e49ามัน',
-    'เช\u0e49\u0e37อ\u200bเพลิง',
-    'gfmis',
-    'บัญชี120',
-    '0%',
-    'ลิ',
-  ]
-  for (const _ of ['loose', 'shelved']) {
-    for (const q of ways) t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [address], q)
-    for (const q of ['เชื้อเพ ถนน', '1_0', '%%', 'ลิตรสำนัก', "' or 1=1", 'ลิ\0ถนน', '😀😀'])
-      t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [], q)
-    await shelve(parts)
-  }
-  const [hit] = (await auditor.client.getJson(searchFor('gfmis'))).json().groups[0].items
-  t.is(hit.excerpt, 'ไม่บันทึกใน GFMIS ครบ 100%')
-})
+onBoth(test)(
+  'a finding is found by parts of its words however they are typed, at once and after the night',
+  async (t) => {
+    const {parts, auditor, add} = await audited(t)
+    const address = await add({title: 'น้ำมันเชื้อเพลิงของแขวงขาดบัญชี 120 ลิตร', cause: 'ไม่บันทึกใน GFMIS ครบ 100%'})
+    await add()
+    const ways = [
+      'เชื้อเพ',
+      'ลิตร ขาดบัญ',
+      '๑๒๐',
+      'เเขวง',
+      'น\u0e4d\u0e49ามัน',
+      'เช\u0e49\u0e37อ\u200bเพลิง',
+      'gfmis',
+      'บัญชี120',
+      '0%',
+      'ลิ',
+    ]
+    for (const _ of ['loose', 'shelved']) {
+      for (const q of ways) t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [address], q)
+      for (const q of ['เชื้อเพ ถนน', '1_0', '%%', 'ลิตรสำนัก', "' or 1=1", 'ลิ\0ถนน', '😀😀'])
+        t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [], q)
+      await shelve(parts)
+    }
+    const [hit] = (await auditor.client.getJson(searchFor('gfmis'))).json().groups[0].items
+    t.is(hit.excerpt, 'ไม่บันทึกใน GFMIS ครบ 100%')
+  },
+)
 
 test('the search follows a record in its transaction: changed, issued, taken back, removed', async (t) => {
   const {parts, auditor, add, rowOf, staff, agency} = await audited(t)

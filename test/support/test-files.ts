@@ -1,0 +1,32 @@
+// Finds test files: by the name of their folder, and by what they import.
+import {globSync, readFileSync} from 'node:fs'
+import {dirname, join, normalize, sep} from 'node:path'
+
+export const allTestFiles = (): string[] => globSync('test/**/*.test.ts').sort()
+
+/** Whether `name` is a folder of the file at any depth, several folders in a row, or the file itself. */
+export function isNamed(file: string, name: string): boolean {
+  const steps = (path: string) => `/${normalize(path).split(sep).filter(Boolean).join('/')}/`
+  return [file, file.replace(/(\.http)?\.test\.ts$/, '')].some((path) => steps(path).includes(steps(name)))
+}
+
+/** Those of the files that import `helper`, themselves or through other helpers. */
+export function importersOf(helper: string, files: readonly string[]): string[] {
+  return files.filter((file) => {
+    const reached = new Set([file])
+    for (const each of reached) for (const imported of importsOf(each)) reached.add(imported)
+    return reached.has(normalize(helper))
+  })
+}
+
+const imports = new Map<string, string[]>()
+
+function importsOf(file: string): string[] {
+  const found =
+    imports.get(file) ??
+    [...readFileSync(file, 'utf8').matchAll(/^(?:import|export|\}).* from '(\.[^']+\.ts)'$/gm)]
+      .map(([, path = '']) => join(dirname(file), path))
+      .filter((path) => path.startsWith(`test${sep}`))
+  imports.set(file, found)
+  return found
+}
