@@ -1,5 +1,42 @@
 import type {DefineAbilities} from '../platform/access/ability.ts'
 
+declare module '../platform/access/ability.ts' {
+  interface Permissions {
+    Auditor: 'read' | 'record' | 'train' | 'leave' | 'correct' | 'acknowledge'
+    AuditUnit: 'read' | 'confirm' | 'correct'
+    Auditable: 'read' | 'draft'
+    RiskAssessment: 'read' | 'draft' | 'conclude'
+    PlanningBasis: 'read' | 'settle'
+    LongTermAuditPlan: 'read' | 'draft' | 'propose'
+    UniverseImport: 'read'
+    AuditCharter: 'read' | 'inspect' | 'draft' | 'propose' | 'correct'
+    AnnualAuditPlan: 'read' | 'inspect' | 'draft' | 'correct' | 'propose'
+    Engagement: 'read' | 'work' | 'review' | 'correct' | 'lead' | 'propose'
+    WorkingPaper: 'read' | 'work' | 'review'
+    Ledger: 'read' | 'work'
+    DocumentRequest: 'read' | 'ask' | 'deliver'
+    ProcedureTemplate: 'read' | 'keep'
+    Finding:
+      | 'read'
+      | 'inspect'
+      | 'draft'
+      | 'follow-up'
+      | 'verify'
+      | 'close'
+      | 'correct'
+      | 'issue'
+      | 'extend'
+      | 'answer'
+      | 'confirm'
+    AnnualAuditReport: 'read' | 'inspect' | 'draft' | 'propose'
+    AuditNotice: 'read'
+    Impairment: 'read' | 'declare' | 'disclose'
+    AuditorKin: 'read' | 'keep'
+    TortCase: 'read' | 'confide' | 'keep' | 'settle' | 'reassign'
+    MatrixTemplate: 'read' | 'keep'
+  }
+}
+
 /** Records that the audit unit keeps for its planning. */
 const planning = ['Auditable', 'RiskAssessment', 'PlanningBasis', 'LongTermAuditPlan', 'UniverseImport'] as const
 
@@ -27,8 +64,8 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
   const readers = ['governor', 'chief-auditor', 'auditor'] as const
   const reached = {unitId: {$in: units(...readers)}}
   if (has(...readers)) {
-    for (const subject of ['Auditor', 'AuditUnit', ...planning]) allow('read', subject, reached)
-    for (const subject of ['AuditCharter', 'AnnualAuditPlan']) allow(['read', 'inspect'], subject, reached)
+    for (const subject of ['Auditor', 'AuditUnit', ...planning] as const) allow('read', subject, reached)
+    for (const subject of ['AuditCharter', 'AnnualAuditPlan'] as const) allow(['read', 'inspect'], subject, reached)
   }
   if (has('chief-auditor')) {
     allow('read', 'Reading', {subject: {$in: readingsRecorded}})
@@ -41,7 +78,13 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
   }
   const unit = {unitId: {$in: units('chief-auditor', 'auditor')}}
   if (has('chief-auditor', 'auditor')) {
-    for (const subject of ['Auditable', 'RiskAssessment', 'LongTermAuditPlan', 'AuditCharter', 'AnnualAuditPlan'])
+    for (const subject of [
+      'Auditable',
+      'RiskAssessment',
+      'LongTermAuditPlan',
+      'AuditCharter',
+      'AnnualAuditPlan',
+    ] as const)
       allow('draft', subject, unit)
     allow('read', 'Decision', {...unit, matter: {$in: matters}})
     allow('correct', 'AnnualAuditPlan', unit)
@@ -50,12 +93,13 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
   }
   const headed = {unitId: {$in: units('chief-auditor')}}
   if (has('chief-auditor')) {
-    for (const subject of ['LongTermAuditPlan', 'AuditCharter', 'AnnualAuditPlan']) allow('propose', subject, headed)
+    for (const subject of ['LongTermAuditPlan', 'AuditCharter', 'AnnualAuditPlan'] as const)
+      allow('propose', subject, headed)
     allow('conclude', 'RiskAssessment', headed)
     allow('settle', 'PlanningBasis', headed)
     allow(['record', 'train', 'leave'], 'Auditor', headed)
     allow('confirm', 'AuditUnit', headed)
-    for (const subject of ['AuditCharter', 'Auditor', 'AuditUnit']) allow('correct', subject, headed)
+    for (const subject of ['AuditCharter', 'Auditor', 'AuditUnit'] as const) allow('correct', subject, headed)
   }
   if (actor.officialId !== null && has('chief-auditor', 'auditor'))
     allow(['train', 'leave', 'acknowledge', 'correct'], 'Auditor', {id: actor.officialId, ...unit})

@@ -1,5 +1,5 @@
 // The audit unit somebody works for. A province has one.
-import {type Ability, can} from '../platform/access/ability.ts'
+import {type Ability, type Action, can, type Subject} from '../platform/access/ability.ts'
 import type {Reader} from '../platform/db/database.ts'
 import {forbidden} from '../platform/refusal.ts'
 import {type AuditUnit, auditUnits} from './auditor/auditor.store.ts'
@@ -8,11 +8,11 @@ import {type AuditUnit, auditUnits} from './auditor/auditor.store.ts'
 const kept = new WeakMap<Ability, Map<string, AuditUnit[]>>()
 
 /** The open audit units for which the reader may do this. */
-export async function ownAuditUnits(
+export async function ownAuditUnits<S extends Subject>(
   db: Reader,
   ability: Ability,
-  action: string,
-  subject: string,
+  action: Action<S>,
+  subject: S,
 ): Promise<AuditUnit[]> {
   const found = kept.get(ability) ?? new Map<string, AuditUnit[]>()
   kept.set(ability, found)
@@ -24,7 +24,12 @@ export async function ownAuditUnits(
 }
 
 /** The first of them. @throws Refusal forbidden if there is none */
-export async function ownAuditUnit(db: Reader, ability: Ability, action: string, subject: string): Promise<AuditUnit> {
+export async function ownAuditUnit<S extends Subject>(
+  db: Reader,
+  ability: Ability,
+  action: Action<S>,
+  subject: S,
+): Promise<AuditUnit> {
   const [unit] = await ownAuditUnits(db, ability, action, subject)
   if (!unit) throw forbidden('audit.problem.noUnit')
   return unit

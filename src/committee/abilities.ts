@@ -1,6 +1,19 @@
 import type {DefineAbilities} from '../platform/access/ability.ts'
 import {barredItems, entrustedItems, entrustedMeetings} from './ties.ts'
 
+declare module '../platform/access/ability.ts' {
+  interface Permissions {
+    AgendaItem: 'read' | 'hear' | 'keep'
+    Committee: 'read' | 'keep'
+    Meeting: 'read' | 'keep' | 'answer'
+    Resolution: 'read' | 'keep'
+    Minutes: 'read' | 'keep' | 'comment'
+    OversightProject: 'read' | 'keep'
+    OversightVisit: 'read' | 'keep'
+    AgendaOffer: 'place'
+  }
+}
+
 /** Records of the work that a committee of good governance does. */
 const oversight = ['OversightProject', 'OversightVisit'] as const
 const papers = ['Committee', 'Meeting', 'AgendaItem', 'Resolution', 'Minutes', ...oversight] as const
@@ -23,7 +36,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow('place', 'AgendaOffer', kept)
     allow('read', 'Reading', {...kept, subject: {$in: [...papers]}})
     // people and posts to which he may give a seat; he sees only their names
-    for (const subject of ['Official', 'Position']) allow('seat', subject, kept)
+    for (const subject of ['Official', 'Position'] as const) allow('seat', subject, kept)
     allow(['grant', 'revoke'], 'RoleGrant', {...kept, role: 'committee-member', scopeKind: 'committee'})
   }
   if (has('committee-member')) {

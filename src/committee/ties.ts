@@ -1,15 +1,25 @@
 // Items that somebody may not see because he had to leave the room, and items that a chair keeps in place of the
 // secretary.
+
+import type {Ties} from '../platform/access/ability.ts'
 import {hasRole} from '../platform/access/actor.ts'
 import type {TiesOf} from '../platform/slice.ts'
 import {itemsBarred, itemsEntrusted} from './ties.store.ts'
+
+declare module '../platform/access/ability.ts' {
+  interface TieLists {
+    'committee.barred-items': string[]
+    'committee.entrusted-items': string[]
+    'committee.entrusted-meetings': string[]
+  }
+}
 
 export const barredItems = 'committee.barred-items'
 export const entrustedItems = 'committee.entrusted-items'
 export const entrustedMeetings = 'committee.entrusted-meetings'
 
 /** Barred items stay hidden whatever other roles the person has. */
-export const committeeTies: TiesOf = async (db, actor): Promise<Record<string, string[]>> => {
+export const committeeTies: TiesOf = async (db, actor): Promise<Ties> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   const [barred, entrusted] = await Promise.all([
     itemsBarred(db, actor),

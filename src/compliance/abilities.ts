@@ -1,5 +1,12 @@
 import type {DefineAbilities} from '../platform/access/ability.ts'
 
+declare module '../platform/access/ability.ts' {
+  interface Permissions {
+    OfficeParameter: 'read' | 'set'
+    Check: 'read'
+  }
+}
+
 /** The kind of job that writes a long list of results. */
 export const exportResultsJob = 'compliance.export-results'
 

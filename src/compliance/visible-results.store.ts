@@ -1,6 +1,6 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import type {Ability} from '../platform/access/ability.ts'
+import type {Ability, Subject} from '../platform/access/ability.ts'
 import type {Reader} from '../platform/db/database.ts'
 import type {Rule} from '../platform/rules/rule.ts'
 import type {JudgedSubject, RecordKind, Slice} from '../platform/slice.ts'
@@ -60,9 +60,9 @@ function ofSubject(
 }
 
 /** Keeps one field of those that are under the same permissions. */
-const oncePerReach = (ability: Ability, record: string, fields: readonly string[]): string[] => [
+const oncePerReach = (ability: Ability, record: Subject, fields: readonly string[]): string[] => [
   ...new Map(fields.map((field) => [reachOf(ability, record, field), field])).values(),
 ]
 
-const reachOf = (ability: Ability, record: string, field: string): string =>
+const reachOf = (ability: Ability, record: Subject, field: string): string =>
   JSON.stringify(ability.rulesFor('read', record, field).map(({inverted, conditions}) => [inverted, conditions]))

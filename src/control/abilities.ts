@@ -2,6 +2,15 @@ import type {DefineAbilities} from '../platform/access/ability.ts'
 import type {Mandate} from '../platform/access/mandate.ts'
 import {assessmentSubject, matters, planSubject, reportSubject, reviewSubject} from './control.ts'
 
+declare module '../platform/access/ability.ts' {
+  interface Permissions {
+    ControlReport: 'read' | 'keep'
+    RiskPlan: 'read' | 'keep'
+    ControlAssessment: 'read' | 'return' | 'write' | 'submit'
+    ControlReview: 'read' | 'write' | 'sign'
+  }
+}
+
 const auditors = ['chief-auditor', 'auditor'] as const
 const heads = ['unit-head', 'head-of-office'] as const
 

@@ -7,12 +7,10 @@ export const reportAddress = (id: string): string => `${controlAddress}/reports/
 export const assessmentAddress = (id: string): string => `${controlAddress}/assessments/${id}`
 export const planAddress = (id: string): string => `${controlAddress}/plans/${id}`
 
-export const [reportSubject, assessmentSubject, reviewSubject, planSubject] = [
-  'ControlReport',
-  'ControlAssessment',
-  'ControlReview',
-  'RiskPlan',
-] as const
+export const reportSubject = 'ControlReport'
+export const assessmentSubject = 'ControlAssessment'
+export const reviewSubject = 'ControlReview'
+export const planSubject = 'RiskPlan'
 
 export const matters = {certificate: 'control-certificate', plan: 'risk-plan', results: 'risk-report'} as const
 

@@ -1,7 +1,7 @@
 // Every change here is one small form on a page of its own.
 import {z} from 'zod'
 import {provinceFor} from '../duties/index.ts'
-import {type Ability, can} from '../platform/access/ability.ts'
+import {type Ability, type Action, can, type Subject} from '../platform/access/ability.ts'
 import type {Reader} from '../platform/db/database.ts'
 import type {Ctx} from '../platform/http/context.ts'
 import {type FieldDefinition, type FormValues, fieldsIn, optionsOf} from '../platform/http/form.ts'
@@ -70,7 +70,7 @@ type Noun<Row> = {one(db: Reader, ability: Ability, id: string): Promise<Row | u
 
 /** Finds the record of an address for whoever may do this with it. */
 export const finder =
-  <Row extends object>({db}: Parts, noun: Noun<Row>, subject: string, action: string) =>
+  <Row extends object, S extends Subject>({db}: Parts, noun: Noun<Row>, subject: S, action: Action<S>) =>
   async (ctx: Ctx): Promise<Row> => {
     const {ability} = ctx.state.caller
     const row = await noun.one(db, ability, String(ctx.params.id))
@@ -80,7 +80,7 @@ export const finder =
   }
 
 export const keptProvince =
-  ({db}: Parts, subject: string) =>
+  ({db}: Parts, subject: 'ControlReport' | 'RiskPlan') =>
   async (ctx: Ctx): Promise<string> => {
     const unitId = await provinceFor(db, ctx.state.caller.ability)
     if (!unitId || !can(ctx.state.caller.ability, 'keep', subject, {unitId})) throw notFound()

@@ -1,7 +1,7 @@
 // What the forms and pages of development share.
 import {z} from 'zod'
 import {provinceUnit} from '../compliance/index.ts'
-import {can} from '../platform/access/ability.ts'
+import {type Action, can} from '../platform/access/ability.ts'
 import {problemAt} from '../platform/http/between-fields.ts'
 import type {Ctx} from '../platform/http/context.ts'
 import {queryOf} from '../platform/http/query.ts'
@@ -22,7 +22,7 @@ export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
   startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []
 
 /** The province with the year of the address, or the present one. @throws Refusal not-found */
-export async function yearAsked(ctx: Ctx, {db, clock}: Parts, action = 'read') {
+export async function yearAsked(ctx: Ctx, {db, clock}: Parts, action: Action<'DevelopmentYear'> = 'read') {
   const unitId = await provinceUnit(db)
   const {year = String(fiscalYearOf(clock.today()))} = queryOf(ctx)
   if (!unitId || !/^2[56]\d\d$/.test(year) || !can(ctx.state.caller.ability, action, yearSubject, {unitId}))

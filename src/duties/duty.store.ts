@@ -20,6 +20,13 @@ import {
   keepersOf,
 } from './duty.ts'
 
+declare module '../platform/access/ability.ts' {
+  interface Permissions {
+    Duty: 'read' | 'keep' | 'answer'
+    DutyItem: 'read' | 'keep' | 'answer'
+  }
+}
+
 const outsiders: Role[] = ['administrator', 'external-assessor', 'peer-reviewer', 'committee-member']
 /** All who work in the province read how its duties stand. */
 export const insiders = roles.filter((role) => !outsiders.includes(role))
@@ -38,7 +45,7 @@ export const duties = noun('duty', {
     words: 'duty',
     href: dutyAddress,
     abilities({allow, provinces, actor}) {
-      for (const subject of [dutySubject, itemSubject]) {
+      for (const subject of [dutySubject, itemSubject] as const) {
         allow('read', subject, {unitId: {$in: provinces(...insiders)}})
         for (const kind of dutyKinds)
           allow(['keep', 'answer'], subject, {kind, unitId: {$in: provinces(...keepersOf[kind])}})

@@ -94,7 +94,9 @@ export type EvidenceTable = Recorded & {
   reason: string | null
 }
 
-export const [dutySubject, itemSubject, evidenceSubject] = ['Duty', 'DutyItem', 'DutyEvidence'] as const
+export const dutySubject = 'Duty'
+export const itemSubject = 'DutyItem'
+export const evidenceSubject = 'DutyEvidence'
 
 export const dutiesAddress = '/duties'
 export const dutyAddress = (id: string): string => `/duties/years/${id}`

@@ -6,8 +6,23 @@ import {interestAbilities} from './interest/interest.ts'
 import {matterAbilities} from './resolution/withheld.ts'
 import {barredPapers, dutiesHeld, keptPapers, lapsedDuties} from './ties.ts'
 
+declare module '../platform/access/ability.ts' {
+  interface Permissions {
+    Docket: 'read' | 'enter' | 'count' | 'inquire' | 'keep' | 'assign'
+    /** No duty gives `assign`, but every action on a docket is also asked of its duties. */
+    DocketDuty: 'read' | 'inquire' | 'keep' | 'assign'
+    /** The rules of law judge the accused, but access follows their docket. */
+    Accused: never
+    DocketBar: 'heed'
+    Gift: 'read' | 'report' | 'settle' | 'record' | 'decide'
+    GiftPolicy: 'read' | 'inspect' | 'propose'
+    Interest: 'read' | 'declare' | 'list'
+    PostChange: 'read' | 'declare' | 'list' | 'notify' | 'waive'
+  }
+}
+
 /** `inquire`: the steps of a committee. `keep`: all others. `assign`: who works on it, and who may not know of it. */
-const ofDuty = {officer: ['read', 'inquire', 'keep'], investigator: ['read', 'inquire'], reader: ['read']}
+const ofDuty = {officer: ['read', 'inquire', 'keep'], investigator: ['read', 'inquire'], reader: ['read']} as const
 
 /**
  * A docket is open to the office at whose desk it lies, to those who have a duty in it and, once it is submitted, to
@@ -37,7 +52,7 @@ export const abilities: DefineAbilities = (define) => {
   interestAbilities(define)
   if (!actor.token) return
   // no program learns of a docket, also not on the pages of other departments
-  for (const subject of [docketSubject, 'DocketDuty']) define.forbid('manage', subject)
+  for (const subject of [docketSubject, 'DocketDuty'] as const) define.forbid('manage', subject)
   define.forbid('manage', 'DecisionStep', {matter: disciplineMatter})
 }
 

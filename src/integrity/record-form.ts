@@ -1,5 +1,5 @@
 // Small forms that each change one record: where they stand, when they are offered, and how they are sent.
-import {type Ability, can} from '../platform/access/ability.ts'
+import {type Ability, type Action, can, type Subject} from '../platform/access/ability.ts'
 import type {Reader} from '../platform/db/database.ts'
 import {problemAt} from '../platform/http/between-fields.ts'
 import type {Ctx} from '../platform/http/context.ts'
@@ -19,9 +19,8 @@ export type Sent = Pick<Ctx['state'], 'body' | 'uploads'>
 type Row = {id: string; version: number}
 
 /** Its words are `<words>.form.<name>`: title, lead, verb and said. */
-export type RecordForm<R> = {
-  /** In abilities. */
-  action: string
+export type RecordForm<R, S extends Subject> = {
+  action: Action<S>
   isOpen(row: R): boolean
   fields(row: R, t: Translate, parts: Parts): FieldDefinition[] | Promise<FieldDefinition[]>
   /** Its field for a day, which begins as today. */
@@ -29,29 +28,38 @@ export type RecordForm<R> = {
   act(work: Work, row: R, sent: Sent, parts: Parts): Promise<void>
 }
 
-export type RecordForms<R> = {
-  subject: string
+export type RecordForms<R, S extends Subject> = {
+  subject: S
   words: string
   rows: {
     one(db: Reader, ability: Ability, id: string): Promise<R | undefined>
-    held(work: Work, id: string, action: string, version: number | null): Promise<R>
+    held(work: Work, id: string, action: Action<S>, version: number | null): Promise<R>
   }
   address(id: string): string
   /** The pages above its forms. The last is where they lead back to. */
   above(row: R, t: Translate): Crumb[]
   /** What exactly a form is about, said before its own words. */
   about(row: R, t: Translate): string
-  forms: Record<string, RecordForm<R>>
+  forms: Record<string, RecordForm<R, S>>
 }
 
 /** The forms that this reader can use now. */
-export const waysOf = <R extends Row>(of: RecordForms<R>, row: R, ability: Ability, t: Translate) =>
+export const waysOf = <R extends Row, S extends Subject>(
+  of: RecordForms<R, S>,
+  row: R,
+  ability: Ability,
+  t: Translate,
+) =>
   Object.entries(of.forms)
     .filter(([, {action, isOpen}]) => isOpen(row) && can(ability, action, of.subject, row))
     .map(([name]) => ({name, label: t(`${of.words}.form.${name}.title`), href: `${of.address(row.id)}/${name}`}))
 
 /** @throws Refusal not-found */
-export async function rowAsked<R>({rows}: Pick<RecordForms<R>, 'rows'>, ctx: Ctx, {db}: Parts): Promise<R> {
+export async function rowAsked<R, S extends Subject>(
+  {rows}: Pick<RecordForms<R, S>, 'rows'>,
+  ctx: Ctx,
+  {db}: Parts,
+): Promise<R> {
   const row = await rows.one(db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   return row
@@ -59,7 +67,11 @@ export async function rowAsked<R>({rows}: Pick<RecordForms<R>, 'rows'>, ctx: Ctx
 
 export const versionSent = ({body}: Pick<Sent, 'body'>): number => Number(body.version) || 0
 
-export function recordFormRoutes<R extends Row>(router: Routes, parts: Parts, of: RecordForms<R>): void {
+export function recordFormRoutes<R extends Row, S extends Subject>(
+  router: Routes,
+  parts: Parts,
+  of: RecordForms<R, S>,
+): void {
   const backOf = (row: R, t: Translate) => of.above(row, t).at(-1)?.href ?? ''
   for (const [name, form] of Object.entries(of.forms)) {
     const words = `${of.words}.form.${name}`

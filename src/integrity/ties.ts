@@ -1,6 +1,17 @@
 // What abilities need to know of somebody's dockets. Whatever changes one of these lists renews the abilities.
+
+import type {Ties} from '../platform/access/ability.ts'
 import type {TiesOf} from '../platform/slice.ts'
 import {tiesOf} from './ties.store.ts'
+
+declare module '../platform/access/ability.ts' {
+  interface TieLists {
+    'integrity.duties': string[]
+    'integrity.lapsed-duties': string[]
+    'integrity.kept-papers': string[]
+    'integrity.barred-papers': string[]
+  }
+}
 
 /** The kinds of duty that he has in any docket. */
 export const dutiesHeld = 'integrity.duties'
@@ -13,7 +24,7 @@ export const lapsedDuties = 'integrity.lapsed-duties'
 export const keptPapers = 'integrity.kept-papers'
 export const barredPapers = 'integrity.barred-papers'
 
-export const integrityTies: TiesOf = async (db, actor, day): Promise<Record<string, string[]>> => {
+export const integrityTies: TiesOf = async (db, actor, day): Promise<Ties> => {
   if (actor.kind !== 'account') return {}
   const {duties, lapsed, kept, barred} = await tiesOf(db, actor, day)
   return {[dutiesHeld]: duties, [lapsedDuties]: lapsed, [keptPapers]: kept, [barredPapers]: barred}

@@ -1,6 +1,30 @@
 import type {DefineAbilities} from '../platform/access/ability.ts'
 import {agreementMatter} from './agreement/agreement.ts'
 
+declare module '../platform/access/ability.ts' {
+  interface Permissions {
+    Agreement: 'read' | 'draft' | 'propose' | 'report' | 'reopen' | 'offer'
+    Indicator: 'read' | 'report'
+    AppraisalRound: 'read' | 'keep' | 'remind'
+    Appraisal:
+      | 'read'
+      | 'keep'
+      | 'witness'
+      | 'transcribe'
+      | 'review'
+      | 'develop'
+      | 'acknowledge'
+      | 'grieve'
+      | 'follow'
+      | 'calibrate'
+    AppraisalGrievance: 'read' | 'keep'
+    UnitAssessor: 'read' | 'keep'
+    AppraisalResult: 'read'
+    AppraisalShare: 'read' | 'transcribe' | 'assess' | 'self-assess'
+    AppraisalScreening: 'read' | 'opine' | 'keep'
+  }
+}
+
 /** Agreements of offices, which more people may see than those of single persons. */
 const ofOffices = {level: {$in: ['province', 'agency', 'group']}}
 

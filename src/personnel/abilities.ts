@@ -1,5 +1,22 @@
 import type {DefineAbilities} from '../platform/access/ability.ts'
 
+declare module '../platform/access/ability.ts' {
+  interface Permissions {
+    Unit: 'read' | 'import' | 'open' | 'rename' | 'move' | 'merge' | 'close' | 'appraise'
+    Official: 'read' | 'create' | 'correct' | 'export' | 'reveal' | 'erase' | 'certify' | 'ask' | 'seat'
+    CorrectionRequest: 'read' | 'answer'
+    OfficialFamily: 'read' | 'keep'
+    Import: 'read' | 'preview' | 'apply' | 'reverse' | 'remove'
+    Position: 'read' | 'keep' | 'seat'
+    PositionImport: 'read'
+    Order: 'read' | 'draft'
+    OrderLine: 'read' | 'correct'
+    Certificate: 'read' | 'issue'
+    Comparison: 'read' | 'keep'
+    CommissionLetter: 'read' | 'keep'
+  }
+}
+
 /**
  * The fields of an official in groups; each role may read whole groups. Whoever may read an official sees `basic`.
  * `career` includes most kinds of entries (`entry/entry-kind.ts`). His family is a subject of its own, for the head

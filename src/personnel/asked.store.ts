@@ -1,5 +1,5 @@
 // What officials ask of HR: certificates, and corrections of their files. Both tables say who asked, and who answered.
-import type {Ability} from '../platform/access/ability.ts'
+import type {Ability, Action} from '../platform/access/ability.ts'
 import {visible} from '../platform/access/visible.ts'
 import type {Reader} from '../platform/db/database.ts'
 import {addDays} from '../platform/thai/day.ts'
@@ -14,7 +14,7 @@ const asked = {
 type Asked = keyof typeof asked
 
 /** The ids of those on which the reader may act so. */
-const idsFor = (db: Reader, ability: Ability, table: Asked, action: string) =>
+const idsFor = (db: Reader, ability: Ability, table: Asked, action: Action<'Certificate' | 'CorrectionRequest'>) =>
   db
     .selectFrom(table)
     .innerJoin('official', 'official.id', `${table}.officialId`)

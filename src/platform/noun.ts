@@ -1,6 +1,6 @@
 // A noun: records that have a page and a history of their own, seen as far as the reader's ability reaches.
 import type {SelectQueryBuilder} from 'kysely'
-import {type Ability, canSome} from './access/ability.ts'
+import {type Ability, type Action, canSome, type Subject} from './access/ability.ts'
 import {visible} from './access/visible.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
@@ -22,11 +22,12 @@ import type {Work} from './work.ts'
 
 type Names = NonNullable<RecordKind['names']>
 
-type About<T extends Table> = Telling<T> & {
+type About<T extends Table, S extends Subject> = Omit<Telling<T>, 'subject'> & {
+  subject: S
   /** The action that lets somebody see a record, where it is not `read`. */
-  seenBy?: string
+  seenBy?: NoInfer<Action<S>>
   /** The action that lets somebody read its history and files, where it is another one. */
-  toldTo?: string
+  toldTo?: NoInfer<Action<S>>
   /** The column by which people know a record, or what finds their names; null where it has none. */
   name: (keyof Database[T] & string) | Names | null
   /** What pages and the trail know of it; `readable` where no single action lets somebody read its history. */
@@ -45,14 +46,17 @@ export const namesFrom =
     return new Map((rows as unknown as RowOf<T>[]).map((row) => [row.id, nameOf(row)]))
   }
 
-export function noun<T extends Table>(table: T, about: About<T>) {
+export function noun<T extends Table, S extends Subject>(table: T, about: About<T, S>) {
   type Row = RowOf<T>
-  const {subject, seenBy = 'read', toldTo = seenBy, name, page} = about
+  const {name, page} = about
+  const subject: Subject = about.subject
+  const seenBy: Action = about.seenBy ?? 'read'
+  const toldTo: Action = about.toldTo ?? seenBy
   const rows = withEvents(table, about)
-  const seen = (db: Reader, ability: Ability, action = seenBy) =>
+  const seen = (db: Reader, ability: Ability, action: Action = seenBy) =>
     anyTable(db)
       .selectFrom(table as 'any')
-      .where(visible(ability, action, subject, table))
+      .where(visible<Subject>(ability, action, subject, table))
   const withId = (db: Reader, ability: Ability, id: string) => seen(db, ability).selectAll().where('id', '=', id)
   const keptOne = keptFor<Ability, (db: Reader, values: {id: string}) => Promise<unknown[]>>(1)
   const oneFor = (ability: Ability) => keptOne(ability, '', () => keptQuery((db, {id}) => withId(db, ability, id)))
@@ -68,7 +72,9 @@ export function noun<T extends Table>(table: T, about: About<T>) {
     return new Map(found.map((row) => [String(row.id), String((row as Record<string, unknown>)[name] ?? '')]))
   }
   const readable: RecordKind['readable'] = (db, ability) =>
-    canSome(ability, toldTo, subject) ? seen(db, ability, toldTo).select(about.of ? `${about.of} as id` : 'id') : null
+    canSome<Subject>(ability, toldTo, subject)
+      ? seen(db, ability, toldTo).select(about.of ? `${about.of} as id` : 'id')
+      : null
 
   return {
     ...rows,
@@ -82,10 +88,10 @@ export function noun<T extends Table>(table: T, about: About<T>) {
     one: async (db: Reader, ability: Ability, id: string) => (await oneFor(ability)(db, {id}))[0] as Row | undefined,
 
     /** Locks a record for a change. @throws Refusal not-found; forbidden; conflict: changed since `version` */
-    async held(work: Work, id: string, action: string, version: number | null) {
+    async held(work: Work, id: string, action: Action<S>, version: number | null) {
       const row = (await lockRow(work.db, withId(work.db, work.ability, id)).executeTakeFirst()) as Row | undefined
       if (!row) throw notFound()
-      work.require(action, subject, row)
+      work.require(action, about.subject, row)
       if (version !== null) assertUnchanged(row, version)
       return row
     },
@@ -94,8 +100,8 @@ export function noun<T extends Table>(table: T, about: About<T>) {
      * @param action null where it follows from another that was allowed
      * @returns the id of the new record. @throws Refusal forbidden
      */
-    add(work: Work, action: string | null, given: Given<T>, verb?: string, more?: More): Promise<string> {
-      if (action !== null) work.require(action, subject, given)
+    add(work: Work, action: Action<S> | null, given: Given<T>, verb?: string, more?: More): Promise<string> {
+      if (action !== null) work.require(action, about.subject, given)
       return rows.add(work, given, verb, more)
     },
 

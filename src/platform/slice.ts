@@ -3,7 +3,7 @@
 import type {Middleware} from 'koa'
 import type {Expression} from 'kysely'
 import type {Logger} from 'pino'
-import type {Ability, DefineAbilities} from './access/ability.ts'
+import type {Ability, DefineAbilities, Ties} from './access/ability.ts'
 import type {Actor, Grant} from './access/actor.ts'
 import type {Programs} from './api/programs.ts'
 import type {CalendarSource} from './calendar/entry.ts'
@@ -55,7 +55,7 @@ export type ResolveScope = (
  * Single records that limit or extend what an actor may do beside his grants, such as items for which he has to leave
  * the room: ids, by the name under which `abilities.ts` asks for them.
  */
-export type TiesOf = (db: Reader, actor: Actor, day: Day) => Promise<Readonly<Record<string, string[]>>>
+export type TiesOf = (db: Reader, actor: Actor, day: Day) => Promise<Ties>
 
 /**
  * `place: 'end'` puts an entry after those of the departments. An entry that its reader needs only `seldom` makes room

@@ -10,7 +10,7 @@ import {
   TableNode,
   UpdateQueryNode,
 } from 'kysely'
-import {type Ability, can} from './access/ability.ts'
+import {type Ability, type Action, can, type Subject} from './access/ability.ts'
 import {type Actor, nameInTrail} from './access/actor.ts'
 import type {Clock} from './clock.ts'
 import type {Database, Writer} from './db/database.ts'
@@ -39,7 +39,7 @@ export type Work = {
   now: string
   today: string
   /** @throws Refusal forbidden, unless the actor's ability allows the action on this row */
-  require(action: string, subject: string, row: object, field?: string): void
+  require<S extends Subject>(action: Action<S>, subject: S, row: object, field?: string): void
   /** Records what was done; at least one event for every unit of work that writes. */
   record(...happenings: Happening[]): void
   /** Writes the events recorded so far, so that work on many thousands of records need not keep them all in memory. */

@@ -1,4 +1,4 @@
-import {type Ability, can} from '../platform/access/ability.ts'
+import {type Ability, type Action, can, type Subject} from '../platform/access/ability.ts'
 import type {Reader} from '../platform/db/database.ts'
 import type {Ctx} from '../platform/http/context.ts'
 import {forbidden, notFound} from '../platform/refusal.ts'
@@ -8,8 +8,8 @@ type Records<Row> = {one(db: Reader, ability: Ability, id: string): Promise<Row 
 
 /** Gives the record of an address, for whoever sees it and may do `action` with it. @throws Refusal not-found, forbidden */
 export const opening =
-  <Row extends object>(records: Records<Row>, subject: string) =>
-  async (ctx: Ctx, {db}: Parts, action?: string): Promise<Row> => {
+  <Row extends object, S extends Subject>(records: Records<Row>, subject: S) =>
+  async (ctx: Ctx, {db}: Parts, action?: Action<S>): Promise<Row> => {
     const {ability} = ctx.state.caller
     const row = await records.one(db, ability, String(ctx.params.id))
     if (!row) throw notFound()

@@ -1,5 +1,26 @@
 import type {DefineAbilities} from '../platform/access/ability.ts'
 
+declare module '../platform/access/ability.ts' {
+  interface Permissions {
+    QualityAssessment:
+      | 'read'
+      | 'score'
+      | 'prepare'
+      | 'answer'
+      | 'keep'
+      | 'propose'
+      | 'conclude'
+      | 'inspect'
+      | 'sample'
+      | 'correct'
+    ImprovementAction: 'read' | 'improve' | 'verify' | 'plan'
+    StandardEvidence: 'read' | 'add' | 'inspect'
+    Assessor: 'read' | 'keep'
+    QualityProgramme: 'read' | 'correct'
+    AssessorNote: 'read' | 'write'
+  }
+}
+
 /**
  * The people of the audit unit assess it together; its head concludes, proposes and follows up, and the governor sees
  * everything. An external assessor reads and scores only the assessment he was chosen for; where assessors work on
@@ -10,7 +31,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   const readers = ['governor', 'chief-auditor', 'auditor'] as const
   const reached = {unitId: {$in: units(...readers)}}
   if (has(...readers))
-    for (const subject of ['QualityAssessment', 'ImprovementAction', 'StandardEvidence'])
+    for (const subject of ['QualityAssessment', 'ImprovementAction', 'StandardEvidence'] as const)
       allow('read', subject, reached)
   // the office sees what an assessor from outside opens
   if (has(...readers)) allow('read', 'Reading', {subject: 'AssessorView'})

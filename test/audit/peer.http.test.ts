@@ -170,6 +170,6 @@ test('the head of another unit neither asks nor ends a peer here', async (t) => 
   const {unit, agency, staff, engagement} = await office(t)
   const stranger = await staff('chief-auditor', 'หัวหน้าตรวจสอบอื่น', {unitId: agency})
   const grant = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: idIn(engagement), unitId: unit}
-  for (const action of ['grant', 'revoke']) t.false(can(stranger.caller.ability, action, 'RoleGrant', grant))
+  for (const action of ['grant', 'revoke'] as const) t.false(can(stranger.caller.ability, action, 'RoleGrant', grant))
   t.is((await stranger.client.post(`${engagement}/team/peers`, {accountName: 'x'})).status, 404)
 })

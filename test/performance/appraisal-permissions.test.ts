@@ -12,7 +12,7 @@ import {province} from '../support/province.ts'
 
 const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'สำนักงานคลังจังหวัดมุกดาหาร']
 const states = ['under-way', 'scored', 'forwarded', 'reviewed', 'told', 'acknowledged'] as const
-const actions = ['read', 'keep', 'review', 'transcribe', 'witness', 'develop', 'acknowledge', 'grieve']
+const actions = ['read', 'keep', 'review', 'transcribe', 'witness', 'develop', 'acknowledge', 'grieve'] as const
 
 test('a list holds exactly the forms and results that each may see, over generated forms of every state', async (t) => {
   const parts = await testParts(t)
@@ -103,19 +103,23 @@ test('a list holds exactly the forms and results that each may see, over generat
   ]
   for (const reader of readers) {
     const {ability} = (await person(parts, reader)).caller
-    for (const [subject, action] of [...actions.map((each) => ['Appraisal', each]), ['AppraisalResult', 'read']]) {
+    for (const [subject, action] of [
+      ...actions.map((each) => ['Appraisal', each] as const),
+      ['AppraisalResult', 'read'] as const,
+    ]) {
       const listed = await db
         .selectFrom('appraisal')
         .select('id')
-        .where(visible(ability, action ?? '', subject ?? '', 'appraisal'))
+        .where(visible(ability, action, subject, 'appraisal'))
         .execute()
-      const allowed = rows.filter((row) => can(ability, action ?? '', subject ?? '', row)).map((row) => row.id)
+      const allowed = rows.filter((row) => can(ability, action, subject, row)).map((row) => row.id)
       t.deepEqual(listed.map((row) => row.id).sort(), allowed.sort(), `${action} ${subject} ${JSON.stringify(reader)}`)
     }
     const own = rows.filter((row) => row.officialId === reader.officialId)
     for (const row of own) {
       t.is(can(ability, 'read', 'AppraisalResult', row), row.state === 'told' || row.state === 'acknowledged')
-      for (const action of ['keep', 'review', 'transcribe', 'witness']) t.false(can(ability, action, 'Appraisal', row))
+      for (const action of ['keep', 'review', 'transcribe', 'witness'] as const)
+        t.false(can(ability, action, 'Appraisal', row))
     }
   }
   const sees = async (role: (typeof roles)[number]) => {

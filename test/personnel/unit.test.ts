@@ -4,6 +4,7 @@ import {closeUnit, moveUnit, openUnit, renameUnit} from '../../src/personnel/uni
 import {statesOf, unitsOn, visibleUnit} from '../../src/personnel/unit/unit.store.ts'
 import {newUnit, subtreeOf, trees, type Unit} from '../../src/personnel/unit/unit.ts'
 import {mergeUnit} from '../../src/personnel/unit/unit-merger.actions.ts'
+import {can} from '../../src/platform/access/ability.ts'
 import {readForm} from '../../src/platform/http/read-form.ts'
 import {Refusal} from '../../src/platform/refusal.ts'
 import type {Parts} from '../../src/platform/slice.ts'
@@ -84,7 +85,7 @@ test('a unit opened from a day stands under its parent, and who may reach it rea
     before.map(({accessVersion}) => accessVersion + 1),
   )
   const ability = await parts.abilityOf(caller.actor)
-  t.true(ability.can('open', {__caslSubjectType__: 'Unit', id} as never))
+  t.true(can(ability, 'open', 'Unit', {id}))
   t.is((await unitsOn(parts.db, '2026-09-30')).length, 51)
   t.is((await unitsOn(parts.db, '2026-10-01')).length, 52)
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {ledgerAddress} from '../../src/audit/ledger/ledger.ts'
-import {can} from '../../src/platform/access/ability.ts'
+import {type Action, can, type Subject} from '../../src/platform/access/ability.ts'
 import {actorOfAccount} from '../../src/platform/identity/index.ts'
 import {openSession} from '../../src/platform/identity/session.store.ts'
 import {sessionCookie} from '../../src/platform/identity/who.ts'
@@ -100,8 +100,28 @@ test('he opens what proves conformance beside each score, until it is withdrawn'
   t.false((await proofs()).some(({name}: {name: string}) => name === given.words))
 })
 
-const subjects = ['Engagement', 'WorkingPaper', 'Finding', 'QualityAssessment', 'AssessorNote', 'Assessor', 'Official']
-const actions = ['read', 'inspect', 'work', 'review', 'lead', 'keep', 'score', 'sample', 'write', 'grant', 'draft']
+const subjects: Subject[] = [
+  'Engagement',
+  'WorkingPaper',
+  'Finding',
+  'QualityAssessment',
+  'AssessorNote',
+  'Assessor',
+  'Official',
+]
+const actions: Action[] = [
+  'read',
+  'inspect',
+  'work',
+  'review',
+  'lead',
+  'keep',
+  'score',
+  'sample',
+  'write',
+  'grant',
+  'draft',
+]
 
 test('whatever a row holds, he may do nothing with it unless it is of his assessment or its sample', async (t) => {
   const {parts, outsider, assessment, sampled, others, unit, agencyId, place} = await invited(t)

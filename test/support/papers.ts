@@ -5,10 +5,19 @@ import type {Parts, RecordKind, Slice} from '../../src/platform/slice.ts'
 import {inWork, type Work} from '../../src/platform/work.ts'
 import type {TestPerson} from './people.ts'
 
+declare module '../../src/platform/access/ability.ts' {
+  interface Permissions {
+    Paper: 'read'
+    Note: 'read'
+  }
+}
+
 /** A slice with records `Paper` and `Note`, kept in the table of jobs. The account they belong to can read them. */
 export const papers = (more: Partial<RecordKind> = {}): Slice => ({
   name: 'papers',
-  abilities: ({actor, allow}) => allow('read', ['Paper', 'Note'] as never, {accountId: actor.accountId}),
+  abilities: ({actor, allow}) => {
+    for (const subject of ['Paper', 'Note'] as const) allow('read', subject, {accountId: actor.accountId})
+  },
   records: {
     Paper: {
       label: 'file.title',
@@ -22,7 +31,7 @@ export const papers = (more: Partial<RecordKind> = {}): Slice => ({
 })
 
 const of =
-  (subject: string): RecordKind['readable'] =>
+  (subject: 'Paper' | 'Note'): RecordKind['readable'] =>
   (db, ability: Ability) =>
     db
       .selectFrom('job')

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {conflict, invalidField, notFound} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
@@ -15,7 +15,7 @@ import {
 import {type DutyKind, hoursOf, minutesOf} from './auditor.ts'
 
 /** @throws Refusal not-found: no auditor this reader may see; forbidden */
-async function auditorFor(work: Work, id: string, action: string): Promise<AuditorRow> {
+async function auditorFor(work: Work, id: string, action: Action<'Auditor'>): Promise<AuditorRow> {
   const row = await visibleAuditor(work.db, work.ability, id)
   if (!row) throw notFound()
   work.require(action, 'Auditor', row)

@@ -1,5 +1,5 @@
 import {postName} from '../../personnel/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import type {Lang, Translate} from '../../platform/messages/index.ts'
 import type {Panel} from '../../platform/slice.ts'
@@ -80,7 +80,7 @@ type OneRead = {
 /** One auditor: other duties, training, and the code of ethics. */
 export function auditorPage({row, standing, records, panels, history}: OneRead, {ability, lang, today, t}: PageReader) {
   const address = auditorAddress(row.id)
-  const may = (action: string) => can(ability, action, 'Auditor', row)
+  const may = (action: Action<'Auditor'>) => can(ability, action, 'Auditor', row)
   const acknowledged = standing?.ethicsAcknowledgedOn ?? null
   return {
     title: fullName(row),

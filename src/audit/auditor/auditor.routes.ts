@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {actionRoute, callerOf, changing, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -125,7 +125,7 @@ async function showAuditor(ctx: Ctx, parts: Parts): Promise<void> {
   show(ctx, parts, 'audit/auditor/show', auditorPage(read, readerOf(ctx, parts)))
 }
 
-type NewForm = {action: string; resource: string; form: typeof trainingForm}
+type NewForm = {action: Action<'Auditor'>; resource: string; form: typeof trainingForm}
 
 /** Forms are shown only to those who may submit them. */
 async function showForm(ctx: Ctx, parts: Parts, {action, resource, form}: NewForm, given: Given): Promise<void> {

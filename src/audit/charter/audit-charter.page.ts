@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import {stateBadge} from '../../platform/decision/index.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
@@ -64,7 +64,7 @@ type Read = {
 
 export function charterPage({row, reviews, papers, panels, history}: Read, {ability, lang, t}: PageReader) {
   const address = charterAddress(row.id)
-  const may = (action: string) => can(ability, action, 'AuditCharter', row)
+  const may = (action: Action<'AuditCharter'>) => can(ability, action, 'AuditCharter', row)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   const approved = row.state === 'approved'
   return {

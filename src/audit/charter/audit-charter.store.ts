@@ -6,7 +6,7 @@ import {decided} from '../approval.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../tables.ts'
 import {charterAddress} from './audit-charter.ts'
 
-const told = {subject: 'AuditCharter', event: 'audit.charter'}
+const told = {subject: 'AuditCharter', event: 'audit.charter'} as const
 
 export const charters = noun('auditCharter', {
   ...told,

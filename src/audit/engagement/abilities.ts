@@ -17,11 +17,11 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
   const readers = ['governor', 'chief-auditor', 'auditor'] as const
   const reached = {unitId: {$in: units(...readers)}}
   if (has(...readers))
-    for (const subject of ['Engagement', 'WorkingPaper', 'Ledger', 'DocumentRequest', 'ProcedureTemplate'])
+    for (const subject of ['Engagement', 'WorkingPaper', 'Ledger', 'DocumentRequest', 'ProcedureTemplate'] as const)
       allow('read', subject, reached)
   // 'inspect': as the audit unit sees it, with drafts and the whole history
   if (has(...readers))
-    for (const subject of ['Finding', 'AnnualAuditReport']) allow(['read', 'inspect'], subject, reached)
+    for (const subject of ['Finding', 'AnnualAuditReport'] as const) allow(['read', 'inspect'], subject, reached)
   if (has(...readers)) allow('read', 'Export', {accountId: actor.accountId, kind: exportFindingsJob})
   if (has(...readers, 'peer-reviewer')) allow('read', 'Export', {accountId: actor.accountId, kind: exportHitsJob})
   const unit = {unitId: {$in: units('chief-auditor', 'auditor')}}

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {conflict, invalid, notFound, type Problem} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
@@ -27,7 +27,7 @@ import type {EngagementState, EngagementTable} from './tables.ts'
 export async function engagementFor(
   work: Work,
   id: string,
-  action: string,
+  action: Action<'Engagement'>,
   version: number | null,
 ): Promise<EngagementTable> {
   const row = await engagements.held(work, id, action, null)

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {stateBadge} from '../../platform/decision/index.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import type {Lang, Translate} from '../../platform/messages/index.ts'
@@ -77,7 +77,7 @@ export function engagementPage(read: Read, reader: PageReader) {
   const {engagement, file, panels, papers, history} = read
   const {ability, lang, today, t} = reader
   const address = engagementAddress(engagement.id)
-  const may = (action: string) => !isOver(engagement) && can(ability, action, 'Engagement', engagement)
+  const may = (action: Action<'Engagement'>) => !isOver(engagement) && can(ability, action, 'Engagement', engagement)
   const works = may('work')
   return {
     title: engagement.title,

@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import {gathered} from '../../platform/db/gathered.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {isFetched} from '../../platform/http/filters-page.ts'
@@ -78,7 +78,14 @@ export function engagementRoutes(router: Routes, parts: Parts): void {
   })
   actionRoute(router, `${engagementsAddress}/planned/:item`, (ctx) => submitPlanned(ctx, parts))
   router.get(one, (ctx) => showEngagement(ctx as Ctx, parts))
-  const form = (place: string, action: string, of: Form, act: Act, said = 'audit.said.edited', post = place) =>
+  const form = (
+    place: string,
+    action: Action<'Engagement'>,
+    of: Form,
+    act: Act,
+    said = 'audit.said.edited',
+    post = place,
+  ) =>
     formRoute(router, {
       path: `${one}${place}`,
       action: `${one}${post}`,
@@ -220,7 +227,13 @@ async function submitPlanned(ctx: Ctx, parts: Parts): Promise<Done> {
 }
 
 /** Forms are shown only to those who may submit them. */
-export async function showOwnForm(ctx: Ctx, parts: Parts, action: string, of: Form, given: Given): Promise<void> {
+export async function showOwnForm(
+  ctx: Ctx,
+  parts: Parts,
+  action: Action<'Engagement'>,
+  of: Form,
+  given: Given,
+): Promise<void> {
   const engagement = await engagementOf(ctx, parts)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
   show(ctx, parts, 'form', ownForm(engagement, of(engagement), given, wordsFor(ctx)), given.status)

@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import {stateBadge} from '../../platform/decision/index.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import {listPage} from '../../platform/http/list-page.ts'
@@ -81,7 +81,7 @@ type Read = {
 
 export function longTermPlanPage({row, items, editions, papers, history}: Read, {ability, lang, t}: PageReader) {
   const address = longTermPlanAddress(row.id)
-  const may = (action: string) => can(ability, action, 'LongTermAuditPlan', row)
+  const may = (action: Action<'LongTermAuditPlan'>) => can(ability, action, 'LongTermAuditPlan', row)
   const drafts = row.state === 'draft' && may('draft')
   const proposes = row.state === 'draft' && may('propose')
   const ready = whyNotProposed(items) === null

@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import {decisionAddress, proposal} from '../../platform/decision/index.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -100,7 +100,7 @@ async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
 }
 
 /** The plan named by the address, for those who may do this to it. */
-async function planFor(ctx: Ctx, parts: Parts, action: string) {
+async function planFor(ctx: Ctx, parts: Parts, action: Action<'LongTermAuditPlan'>) {
   const row = await longTermPlanOf(ctx, parts)
   if (!can(ctx.state.caller.ability, action, 'LongTermAuditPlan', row)) throw forbidden()
   return row

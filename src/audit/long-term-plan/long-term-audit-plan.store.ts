@@ -7,7 +7,7 @@ import type {LongTermAuditPlanTable} from '../tables.ts'
 import {longTermPlanAddress} from './long-term-audit-plan.ts'
 
 /** What the trail tells of a long-term plan, and of its items. */
-export const toldOf = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'}
+export const toldOf = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'} as const
 
 export const longTermPlans = noun('longTermAuditPlan', {
   ...toldOf,

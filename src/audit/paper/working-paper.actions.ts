@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {conflict, invalidField, notFound, Refusal} from '../../platform/refusal.ts'
 import {assertUnchanged, type More} from '../../platform/with-events.ts'
 import type {Work} from '../../platform/work.ts'
@@ -13,7 +13,11 @@ import {handsOf, type PaperInput, referenceKey, whyNotWritten} from './working-p
  * The engagement, locked, if its papers can be written now.
  * @throws Refusal not-found, forbidden; conflict: too early, too late, or the engagement is over
  */
-export async function writtenEngagement(work: Work, id: string, action: string): Promise<EngagementTable> {
+export async function writtenEngagement(
+  work: Work,
+  id: string,
+  action: Action<'Engagement'>,
+): Promise<EngagementTable> {
   const row = await engagements.held(work, id, action, null)
   const why = whyNotWritten(row)
   if (why) throw new Refusal('conflict', why)

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {stateBadge} from '../../platform/decision/index.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import type {Panel} from '../../platform/slice.ts'
@@ -45,7 +45,7 @@ export type PlanRead = {
 export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
   const {plan, edition, editions, items, inner, history} = read
   const address = planAddress(plan.id)
-  const may = (action: string) => can(ability, action, 'AnnualAuditPlan', plan)
+  const may = (action: Action<'AnnualAuditPlan'>) => can(ability, action, 'AnnualAuditPlan', plan)
   const latest = editions[0]?.id === edition.id
   const draft = latest && edition.state === 'draft'
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))

@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import {decisionAddress, proposal} from '../../platform/decision/index.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -143,7 +143,13 @@ async function showFoundation(ctx: Ctx, parts: Parts, given: Given): Promise<voi
 type OwnForm = (plan: AnnualAuditPlanTable, given: Given, t: ReturnType<typeof wordsFor>) => ReturnType<typeof formPage>
 
 /** Forms are shown only to those who may submit them. */
-async function showOwnForm(ctx: Ctx, parts: Parts, action: string, given: Given, form: OwnForm): Promise<void> {
+async function showOwnForm(
+  ctx: Ctx,
+  parts: Parts,
+  action: Action<'AnnualAuditPlan'>,
+  given: Given,
+  form: OwnForm,
+): Promise<void> {
   const plan = await planOf(ctx, parts)
   if (!can(ctx.state.caller.ability, action, 'AnnualAuditPlan', plan)) throw forbidden()
   show(ctx, parts, 'form', form(plan, given, wordsFor(ctx)), given.status)

@@ -7,7 +7,7 @@ import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../tab
 import {planAddress} from './annual-audit-plan.ts'
 
 /** What the trail tells of a plan, its editions and their items. */
-export const toldOf = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'}
+export const toldOf = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'} as const
 
 export const plans = noun('annualAuditPlan', {
   ...toldOf,

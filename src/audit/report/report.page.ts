@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {stateBadge as decisionBadge} from '../../platform/decision/index.ts'
 import type {FieldDefinition, Option} from '../../platform/http/form.ts'
 import {confirmButton, formPage} from '../../platform/http/form-page.ts'
@@ -41,7 +41,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
   const {engagement, file, reports, orders} = read
   const [report] = reports
   const address = reportAddress(engagement.id)
-  const may = (action: string) => can(ability, action, 'Engagement', engagement) && !isOver(engagement)
+  const may = (action: Action<'Engagement'>) => can(ability, action, 'Engagement', engagement) && !isOver(engagement)
   const draft = report === undefined || report.state === 'draft'
   const edits = draft && may('work') && !isOver(engagement)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))

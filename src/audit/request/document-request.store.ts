@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import type {Ability} from '../../platform/access/ability.ts'
+import type {Ability, Action} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {namesFrom, noun} from '../../platform/noun.ts'
@@ -44,7 +44,7 @@ export async function visibleRequest(
   db: Reader,
   ability: Ability,
   id: string,
-  action = 'read',
+  action: Action<'DocumentRequest'> = 'read',
 ): Promise<RequestRow | undefined> {
   const row = await withEngagements(db)
     .where('documentRequest.id', '=', id)
@@ -70,7 +70,12 @@ export async function owedRequests(db: Reader, ability: Ability, limit: number):
 /**
  * How many requests that the reader may do this with are not delivered. With `before`, only those due before that day.
  */
-export async function countOwed(db: Reader, ability: Ability, action: string, before: Day | null): Promise<number> {
+export async function countOwed(
+  db: Reader,
+  ability: Ability,
+  action: Action<'DocumentRequest'>,
+  before: Day | null,
+): Promise<number> {
   let query = db
     .selectFrom('documentRequest')
     .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')

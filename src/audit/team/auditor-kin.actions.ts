@@ -1,3 +1,4 @@
+import type {Action} from '../../platform/access/ability.ts'
 import {invalidField, notFound} from '../../platform/refusal.ts'
 import type {Day} from '../../platform/thai/day.ts'
 import type {Work} from '../../platform/work.ts'
@@ -7,7 +8,7 @@ import {kin} from './auditor-kin.store.ts'
 import type {relations} from './auditor-kin.ts'
 
 /** @throws Refusal not-found: no auditor this reader may see; forbidden */
-async function auditorFor(work: Work, officialId: string, action: string): Promise<AuditorRow> {
+async function auditorFor(work: Work, officialId: string, action: Action<'AuditorKin'>): Promise<AuditorRow> {
   const row = await visibleAuditor(work.db, work.ability, officialId)
   if (!row) throw notFound()
   work.require(action, 'AuditorKin', {officialId, unitId: row.unitId})

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -43,7 +43,7 @@ export function auditorKinRoutes(router: Routes, parts: Parts): void {
  * The auditor named by the address, for those who may see or keep his relatives.
  * @throws Refusal not-found, forbidden
  */
-async function auditorOf(ctx: Ctx, parts: Parts, action: string): Promise<AuditorRow> {
+async function auditorOf(ctx: Ctx, parts: Parts, action: Action<'AuditorKin'>): Promise<AuditorRow> {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
   const row = idPattern.test(id) ? await visibleAuditor(parts.db, ability, id) : undefined

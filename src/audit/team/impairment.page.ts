@@ -1,6 +1,6 @@
 // The impairments of each auditor, as far as the reader may know them, and the memorandum that discloses them to the
 // governor.
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {memo} from '../../platform/decision/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
@@ -20,7 +20,8 @@ function lineOf(impairment: Impairment, {engagement, address, open, ownId}: Impa
   const {ability, lang, t} = reader
   const {officialId, kind, message, disclosed, bars, row} = impairment
   const whose = {officialId, unitId: engagement.unitId}
-  const may = (action: string, subject = 'Impairment') => can(ability, action, subject, whose)
+  const may = (action: Action<'Impairment' | 'AuditorKin'>, subject: 'Impairment' | 'AuditorKin' = 'Impairment') =>
+    can(ability, action, subject, whose)
   // only the auditor himself, the head of the unit and the governor see what he declared
   const told = kind !== 'declared' || may('read') ? message : personal
   const shown = kind === 'kin' && !may('read', 'AuditorKin') ? 'declared' : kind

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can, type Subject} from '../../platform/access/ability.ts'
 import {letterheadOf, officeNames, postOf} from '../../platform/decision/index.ts'
 import {showDocument} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -123,7 +123,12 @@ async function showForm(ctx: Ctx, parts: Parts, of: Form, given: Given): Promise
   show(ctx, parts, 'form', teamForm(engagement, form, given, wordsFor(ctx)), given.status)
 }
 
-function allowed({ability}: Pick<Asked, 'ability'>, action: string, subject: string, row: object): void {
+function allowed<S extends Subject>(
+  {ability}: Pick<Asked, 'ability'>,
+  action: Action<S>,
+  subject: S,
+  row: object,
+): void {
   if (!can(ability, action, subject, row)) throw forbidden()
 }
 

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {ShownFile} from '../../platform/files/index.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
@@ -50,7 +50,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const {finding, row, of, steps} = read
   const {ability, lang, today, t} = reader
   const {limits} = beside
-  const may = (action: string) => can(ability, action, 'TortCase', of)
+  const may = (action: Action<'TortCase'>) => can(ability, action, 'TortCase', of)
   const address = tortAddress(finding.id)
   const taken = counting(steps)
   const standing = standingOf(finding, taken, limits)

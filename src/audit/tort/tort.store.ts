@@ -12,6 +12,13 @@ import type {FindingTable} from '../finding/tables.ts'
 import type {TortCaseTable, TortStepTable} from './tables.ts'
 import {type Limits, limitNames, type Standing, standingOf, tortsAddress} from './tort.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface TieLists {
+    'audit.barred-torts': string[]
+    'audit.torts-to-hand-over': string[]
+  }
+}
+
 /** A case is known by the title of its finding. */
 async function caseNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db

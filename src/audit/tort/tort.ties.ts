@@ -21,7 +21,7 @@ export const tortTies: TiesOf = async (db, actor, day) => {
     if (!known.has(key)) known.set(key, (await barsOf(db, finding, officialId, day)).length > 0)
     if (known.get(key)) ids.push(finding.id)
   }
-  return {[isHead ? tortsToHandOver : barredTorts]: ids}
+  return isHead ? {[tortsToHandOver]: ids} : {[barredTorts]: ids}
 }
 
 /** Abilities are cached, so those of auditors are renewed when a record changes from which these ties follow. */

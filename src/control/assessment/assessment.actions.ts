@@ -1,3 +1,4 @@
+import type {Action} from '../../platform/access/ability.ts'
 import {officeNames, signatureLines} from '../../platform/decision/index.ts'
 import {keepIssued} from '../../platform/documents/index.ts'
 import {conflict, notFound} from '../../platform/refusal.ts'
@@ -15,7 +16,7 @@ import {assessments, controlRows, findingsOffered, rowsOf, wholeOf} from './asse
 import {gapsOf, type RowInput, uncopied} from './assessment.ts'
 
 /** The report is locked first, as in all that is done to it. @throws Refusal conflict: it has gone to the governor */
-async function held(work: Work, id: string, action: string) {
+async function held(work: Work, id: string, action: Action<'ControlAssessment'>) {
   const seen = await assessments.one(work.db, work.ability, id)
   if (!seen) throw notFound()
   const report = await reports.locked(work, seen.reportId, null)

@@ -1,5 +1,5 @@
 import type {PageReader} from '../../audit/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {notFound} from '../../platform/refusal.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
@@ -44,7 +44,8 @@ export async function assessmentPage(db: Reader, assessment: AssessmentTable, re
     findingsOffered(db, ability, assessment),
   ])
   if (!named || !report) throw notFound()
-  const may = (action: string) => isOpen(report) && can(ability, action, assessmentSubject, assessment)
+  const may = (action: Action<'ControlAssessment'>) =>
+    isOpen(report) && can(ability, action, assessmentSubject, assessment)
   const link = (name: string, path: string) => stepLink(name, `${assessmentAddress(id)}/${path}`, t)
   const writes = may('write') && state !== 'submitted'
   const gaps = writes ? gapsOf(whole).map(({key, values}) => t(key, values)) : []

@@ -1,5 +1,6 @@
 import {z} from 'zod'
 import {readerOf} from '../../audit/index.ts'
+import type {Action} from '../../platform/access/ability.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {requiredText} from '../../platform/http/fields.ts'
@@ -40,7 +41,7 @@ const rowFields = [
 ]
 
 export const assessmentRoutes: DefinePages = (router, parts) => {
-  const found = (action: string) => finder(parts, assessments, assessmentSubject, action)
+  const found = (action: Action<'ControlAssessment'>) => finder(parts, assessments, assessmentSubject, action)
   router.get(one, async (given) => {
     const ctx = given as Ctx
     const it = await found('read')(ctx)

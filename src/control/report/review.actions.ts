@@ -1,5 +1,6 @@
 // ปค.6: the auditors write it and their chief signs it, for the report as it stands then.
 import type {z} from 'zod'
+import type {Action} from '../../platform/access/ability.ts'
 import {keepIssued} from '../../platform/documents/index.ts'
 import {conflict} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -15,7 +16,7 @@ import {isOpen, type reviewInput} from './report.ts'
 export const versionOfBoth = (report: ReportTable, review: ReviewTable | undefined): number =>
   report.version + (review?.version ?? 0)
 
-async function held(work: Work, id: string, action: string) {
+async function held(work: Work, id: string, action: Action<'ControlReview'>) {
   const report = await reports.held(work, id, 'read', null)
   work.require(action, reviewSubject, report)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')

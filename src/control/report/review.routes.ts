@@ -1,3 +1,4 @@
+import type {Action} from '../../platform/access/ability.ts'
 import {readForm} from '../../platform/http/read-form.ts'
 import type {DefinePages} from '../../platform/slice.ts'
 import {reportAddress, reviewSubject} from '../control.ts'
@@ -8,7 +9,7 @@ import {opinions, reviewInput} from './report.ts'
 import {signReview, versionOfBoth, writeReview} from './review.actions.ts'
 
 export const reviewRoutes: DefinePages = (router, parts) => {
-  const found = (action: string) => finder(parts, reports, reviewSubject, action)
+  const found = (action: Action<'ControlReview'>) => finder(parts, reports, reviewSubject, action)
   stepRoute(router, parts, {
     path: `${reportAddress(':id')}/review`,
     name: 'review',

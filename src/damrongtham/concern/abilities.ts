@@ -1,24 +1,34 @@
 // Bars become prohibitions, so that each `can` and each `visible` heeds them.
-import type {DefineAbilities} from '../../platform/access/ability.ts'
+import type {DefineAbilities, TieName} from '../../platform/access/ability.ts'
 import {hasRole} from '../../platform/access/actor.ts'
 import type {TiesOf} from '../../platform/slice.ts'
 import {linkSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {tiesOf} from './concern.store.ts'
+import {type BarTie, tiesOf} from './concern.store.ts'
 import {readerRoles} from './concern.ts'
 
-const prefix = 'damrongtham.barred-'
+declare module '../../platform/access/ability.ts' {
+  interface TieLists {
+    'damrongtham.barred-matters': string[]
+    'damrongtham.barred-papers': string[]
+    'damrongtham.barred-items': string[]
+    'damrongtham.barred-offers': string[]
+    'damrongtham.barred-headless': string[]
+  }
+}
+
+const nameOf = (tie: BarTie): TieName => `damrongtham.barred-${tie}`
 
 export const barTies: TiesOf = async (db, actor, day) => {
   if (actor.kind !== 'account') return {}
   // a deputy who acts for the governor still reads as the deputy
   const standsInFor = hasRole(actor, ...readerRoles) ? [] : actor.mandates.filter(({office}) => office !== 'unit-head')
   const byTie = Map.groupBy(await tiesOf(db, actor, standsInFor, day), ({tie}) => tie)
-  return Object.fromEntries([...byTie].map(([tie, rows]) => [prefix + tie, rows.map(({id}) => id)]))
+  return Object.fromEntries([...byTie].map(([tie, rows]) => [nameOf(tie), rows.map(({id}) => id)]))
 }
 
 export const barAbilities: DefineAbilities = ({allow, forbid, tied}) => {
-  const among = (tie: string) => ({$in: tied(prefix + tie)})
+  const among = (tie: BarTie) => ({$in: tied(nameOf(tie))})
   // where the head of the centre is shut out, its officers end the matter
   allow('settle', matterSubject, {id: among('headless'), state: {$ne: 'handed-over'}, destroyedOn: null})
   if (among('matters').$in.length === 0) return

@@ -108,9 +108,11 @@ function withoutHead(db: Reader, day: Day) {
     )
 }
 
+export type BarTie = 'matters' | 'papers' | 'items' | 'offers' | 'headless'
+
 /** In one query, as every ability asks it. */
 export function tiesOf(db: Reader, actor: Actor, standsInFor: Actor['mandates'], day: Day) {
-  const tie = (name: string) => sql.lit(name).as('tie')
+  const tie = (name: BarTie) => sql.lit(name).as('tie')
   const letters = db
     .selectFrom('link')
     .innerJoin('decision', (on) => on.on('decision.subject', '=', linkSubject).onRef('subjectId', '=', 'link.id'))

@@ -1,4 +1,4 @@
-import {type Ability, canSome} from '../../platform/access/ability.ts'
+import {type Ability, type Action, canSome} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {namesFrom} from '../../platform/noun.ts'
@@ -7,6 +7,12 @@ import {withEvents} from '../../platform/with-events.ts'
 import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
 import {disputeSubject} from './consumer.ts'
 import type {} from './tables.ts'
+
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    ConsumerDispute: 'read'
+  }
+}
 
 const told = {subject: disputeSubject, event: 'damrongtham.consumer'} as const
 
@@ -29,7 +35,7 @@ export const mediations = withEvents('mediation', {
 
 const withMatter = (db: Reader) =>
   db.selectFrom('consumerDispute').innerJoin('matter', 'matter.id', 'consumerDispute.id')
-const reached = (ability: Ability, action: string) => visible(ability, action, matterSubject, 'matter')
+const reached = (ability: Ability, action: Action<'Matter'>) => visible(ability, action, matterSubject, 'matter')
 
 export const disputeRecords: Record<string, RecordKind> = {
   [disputeSubject]: {

@@ -1,9 +1,9 @@
-import {type Ability, canSome} from '../../platform/access/ability.ts'
+import {type Ability, type Action, canSome} from '../../platform/access/ability.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {deskAddress, matterSubject} from '../matter/matter.ts'
 
 /** The pages of the centre, each with what its reader must be allowed to do with matters. */
-const pages = {
+const pages: Record<string, Action<'Matter'>> = {
   desk: 'know',
   matters: 'know',
   links: 'read',

@@ -1,7 +1,7 @@
 // A hard matter before a committee. The petitioner's own words may tell who he is, so the committee is given the kind
 // of matter and its subdistrict, and the facts as an officer sums them up.
 
-import {canSome, type DefineAbilities} from '../../platform/access/ability.ts'
+import {canSome, type DefineAbilities, type Ties} from '../../platform/access/ability.ts'
 import {hasRole} from '../../platform/access/actor.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
 import type {OfferKind, TiesOf} from '../../platform/slice.ts'
@@ -14,6 +14,12 @@ import {mentionsIn} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {itemsHandedOver, mattersToOffer, offersHandedOver} from './hard-case.store.ts'
 import {closeAtCommittees, takeFromCommittees} from './taking-back.ts'
+
+declare module '../../platform/access/ability.ts' {
+  interface TieLists {
+    'damrongtham.items-handed-over': string[]
+  }
+}
 
 export const offeredMatters: OfferKind = {
   label: 'matter.many',
@@ -60,7 +66,7 @@ export const offeredMatters: OfferKind = {
 const hidden = 'damrongtham.items-handed-over'
 
 /** An item that is being discussed at that moment stays until it is closed, so that its meeting can go on. */
-export const handedOverTies: TiesOf = async (db, actor): Promise<Record<string, string[]>> => {
+export const handedOverTies: TiesOf = async (db, actor): Promise<Ties> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   return {[hidden]: (await itemsHandedOver(db)).filter(({state}) => state !== 'open').map(({id}) => id)}
 }

@@ -1,4 +1,4 @@
-import {type Ability, canSome} from '../../platform/access/ability.ts'
+import {type Ability, type Action, canSome} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {namesFrom, noun} from '../../platform/noun.ts'
@@ -8,6 +8,12 @@ import {withEvents} from '../../platform/with-events.ts'
 import {openStates} from '../matter/matter.ts'
 import {centreStates, entrySubject, linkAddress, linkPaper, linkSubject, liveStates} from './link.ts'
 import type {LinkTable} from './tables.ts'
+
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    Link: 'read' | 'open' | 'keep' | 'settle' | 'answer' | 'attend'
+  }
+}
 
 const told = {subject: linkSubject, event: 'damrongtham.link'} as const
 const yes = (is: number) => is === 1
@@ -64,7 +70,7 @@ export const entries = withEvents('linkEntry', {
   say: {onPaper: yes},
 })
 
-const seen = (db: Reader, ability: Ability, action = 'open') =>
+const seen = (db: Reader, ability: Ability, action: Action<'Link'> = 'open') =>
   db.selectFrom('link').where(visible(ability, action, linkSubject, 'link'))
 
 export const linkRecords: Record<string, RecordKind> = {

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
@@ -8,7 +8,7 @@ import {linkAddress, linkSubject, linksAddress} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 /** The link of the address. @throws Refusal not-found; forbidden */
-export async function openLink(ctx: Ctx, {db}: Parts, action = 'open'): Promise<LinkTable> {
+export async function openLink(ctx: Ctx, {db}: Parts, action: Action<'Link'> = 'open'): Promise<LinkTable> {
   const {ability} = ctx.state.caller
   const link = await links.one(db, ability, String(ctx.params.id))
   if (!link) throw notFound()

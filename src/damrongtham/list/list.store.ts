@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import type {Ability} from '../../platform/access/ability.ts'
+import type {Ability, Action} from '../../platform/access/ability.ts'
 import {amongFew, visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {partOf} from '../../platform/db/dialect.ts'
@@ -29,10 +29,10 @@ const shown = [
 export type Listed = Pick<MatterTable, (typeof shown)[number]>
 
 /** A matter that is closed to a reader is in his counts, never among his rows. */
-const forRows = (action: string) => (action === 'know' ? 'list' : action)
+const forRows = (action: Action<'Matter'>) => (action === 'know' ? 'list' : action)
 
 /** Nearly all matters are the province's, so no index should look them up by it. */
-export const mattersFor = (db: Reader, ability: Ability, action = 'read') =>
+export const mattersFor = (db: Reader, ability: Ability, action: Action<'Matter'> = 'read') =>
   db
     .selectFrom('matter')
     .select(shown)

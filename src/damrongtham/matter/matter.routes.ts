@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {filesFor, filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -31,7 +31,7 @@ async function showMatter(ctx: Ctx, parts: Parts): Promise<void> {
     ]
     return showDestroyed(ctx, parts, {subject: matterSubject, id, title, above, destroyedOn: matter.destroyedOn})
   }
-  const allows = (action: string) => can(caller.ability, action, matterSubject, matter)
+  const allows = (action: Action<'Matter'>) => can(caller.ability, action, matterSubject, matter)
   const reading = {parts, caller, matter, may: {keep: allows('keep'), settle: allows('settle')}, lang, t}
   const notes = [...(await notesOf(parts.db, id)), ...(await additionsOfJoined(parts.db, caller.ability, id))]
   const noteIds = notes.map((note) => note.id)

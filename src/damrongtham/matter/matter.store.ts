@@ -6,6 +6,12 @@ import type {RecordKind} from '../../platform/slice.ts'
 import {withEvents} from '../../platform/with-events.ts'
 import {matterAddress, matterNumber, matterSubject, noteSubject} from './matter.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    Matter: 'read' | 'settle' | 'know' | 'count' | 'list' | 'keep'
+  }
+}
+
 const told = {subject: matterSubject, event: 'damrongtham.matter'} as const
 
 /**

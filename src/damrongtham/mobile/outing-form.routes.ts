@@ -1,5 +1,5 @@
 import {provinceUnit} from '../../compliance/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {filesFor} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
@@ -31,7 +31,7 @@ import {
 } from './outing.ts'
 
 /** The outing of the address. @throws Refusal not-found; forbidden */
-export async function openOuting(ctx: Ctx, {db}: Parts, action = 'keep'): Promise<OutingTable> {
+export async function openOuting(ctx: Ctx, {db}: Parts, action: Action<'Outing'> = 'keep'): Promise<OutingTable> {
   const {ability} = ctx.state.caller
   const outing = await outings.one(db, ability, String(ctx.params.id))
   if (!outing) throw notFound()

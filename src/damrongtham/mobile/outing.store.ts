@@ -8,6 +8,12 @@ import {withEvents} from '../../platform/with-events.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {outingAddress, outingSubject, servedIn} from './outing.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    Outing: 'read' | 'keep'
+  }
+}
+
 export const outings = noun('outing', {
   subject: outingSubject,
   event: 'damrongtham.outing',

@@ -6,6 +6,12 @@ import {withEvents} from '../../platform/with-events.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {Headings, Outside} from './outside.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    OutsideLayout: 'read' | 'keep'
+  }
+}
+
 export const outsideNumbers = withEvents('outsideNumber', {
   subject: matterSubject,
   event: 'damrongtham.outside',

@@ -1,5 +1,5 @@
 import {directoryFor} from '../../personnel/index.ts'
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {fieldsIn} from '../../platform/http/form.ts'
 import {confirmButton, formPage} from '../../platform/http/form-page.ts'
@@ -26,7 +26,11 @@ const badgeOf = ({state}: ManualTable, t: Translate) => ({
   label: t(`manual.state.${state}`),
 })
 
-export async function openManual(ctx: Ctx, {db}: Parts, action = 'read'): Promise<ManualTable> {
+export async function openManual(
+  ctx: Ctx,
+  {db}: Parts,
+  action: Action<'PermissionManual'> = 'read',
+): Promise<ManualTable> {
   const {ability} = ctx.state.caller
   const manual = await manuals.one(db, ability, String(ctx.params.id))
   if (!manual) throw notFound()

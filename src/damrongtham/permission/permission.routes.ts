@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -34,7 +34,7 @@ import {
 const one = requestAddress(':id')
 const pageSize = 50
 
-async function openRequest(ctx: Ctx, {db}: Parts, action = 'read') {
+async function openRequest(ctx: Ctx, {db}: Parts, action: Action<'PermissionRequest'> = 'read') {
   const {ability} = ctx.state.caller
   const request = await requests.one(db, ability, String(ctx.params.id))
   if (!request) throw notFound()

@@ -7,8 +7,15 @@ import {matterNumber} from '../matter/matter.ts'
 import {manualAddress, manualSubject, requestAddress, requestSubject} from './permission.ts'
 import type {} from './tables.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    PermissionManual: 'read' | 'keep'
+    PermissionRequest: 'read' | 'keep'
+  }
+}
+
 const atTheCentre =
-  (subject: string) =>
+  (subject: 'PermissionManual' | 'PermissionRequest') =>
   ({allow, provinces}: Abilities) => {
     allow('read', subject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
     allow(['read', 'keep'], subject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})

@@ -1,7 +1,7 @@
 // Each count is one statement, however many matters there are.
 
 import {type Expression, type SqlBool, sql} from 'kysely'
-import type {Ability} from '../../platform/access/ability.ts'
+import type {Ability, Action} from '../../platform/access/ability.ts'
 import {amongFew, visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {translator} from '../../platform/messages/index.ts'
@@ -58,7 +58,7 @@ export async function countMatters(db: Reader, scope: Scope, period: Period): Pr
 }
 
 /** What the table counts as received. */
-const received = (db: Reader, ability: Ability, action: string, period: Period) =>
+const received = (db: Reader, ability: Ability, action: Action<'Matter'>, period: Period) =>
   standingAt(db, visible(ability, action, matterSubject, 'matter'), period)
     .where('matter.receivedOn', '>=', period.from)
     .where('matter.state', '!=', 'handed-over')

@@ -4,6 +4,12 @@ import {noun} from '../../platform/noun.ts'
 import {type Period, reportsAddress} from './report.ts'
 import {periodKey, sentReportSubject} from './sent-report.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    CentreReport: 'read' | 'keep'
+  }
+}
+
 export const sentReports = noun('centreReport', {
   subject: sentReportSubject,
   event: 'damrongtham.report',

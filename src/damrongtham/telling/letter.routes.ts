@@ -1,4 +1,6 @@
 // A letter as it is kept, and the copy for the post, which alone has his name and address.
+
+import type {Action} from '../../platform/access/ability.ts'
 import {showDocument, showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {formPage} from '../../platform/http/form-page.ts'
@@ -36,7 +38,7 @@ export function letterRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function letterAt(ctx: Ctx, parts: Parts, action: string) {
+async function letterAt(ctx: Ctx, parts: Parts, action: Action<'Matter'>) {
   const matter = await openMatter(ctx, parts, action)
   const telling = await tellingForLetter(parts.db, String(ctx.params.telling))
   if (telling?.matterId !== matter.id) throw notFound()

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {acceptedFiles, uploadsOf} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
@@ -39,7 +39,7 @@ type Asked = {fields: FieldDefinition[]; values?: Record<string, string>}
 /** A form below a matter. `area`: its messages, and the last word of its address. */
 type Form = {
   area: string
-  by?(matter: MatterTable): string
+  by?(matter: MatterTable): Action<'Matter'>
   /** Null: there is nothing to do now. */
   asks(matter: MatterTable, t: Translate): Promise<Asked | null> | Asked | null
   act(work: Work, id: string, state: Ctx['state']): Promise<unknown>

@@ -1,5 +1,6 @@
 import {z} from 'zod'
 import {postsHeldOn, recordTraining} from '../../personnel/index.ts'
+import type {Action} from '../../platform/access/ability.ts'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import * as field from '../../platform/http/fields.ts'
 import {readForm} from '../../platform/http/read-form.ts'
@@ -54,7 +55,7 @@ export const planCourse = async (work: Work, unitId: string, body: Body): Promis
   courses.add(work, 'keep', {...(await readCourse(work, unitId, body)), state: 'planned'})
 
 /** Locks a course that was not cancelled. @throws Refusal not-found, forbidden, conflict */
-export async function heldCourse(work: Work, id: string, action: string, seen: unknown): Promise<Course> {
+export async function heldCourse(work: Work, id: string, action: Action<'Course'>, seen: unknown): Promise<Course> {
   const course = await courses.held(work, id, action, seen === null ? null : version.parse(seen))
   if (course.state === 'cancelled') throw conflict('course.problem.cancelled')
   return course

@@ -1,5 +1,5 @@
 import {leftService} from '../../personnel/index.ts'
-import type {Ability} from '../../platform/access/ability.ts'
+import type {Ability, Action} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Day} from '../../platform/thai/day.ts'
@@ -11,7 +11,7 @@ import {type Course, courseSubject, participantSubject} from './course.ts'
 export const participantsOf = (db: Reader, courseId: string) =>
   db.selectFrom('courseParticipant').selectAll().where('courseId', '=', courseId).orderBy('id').execute()
 
-export const participantsFor = (db: Reader, ability: Ability, action: string, courseId: string) =>
+export const participantsFor = (db: Reader, ability: Ability, action: Action<'CourseParticipant'>, courseId: string) =>
   db
     .selectFrom('courseParticipant')
     .innerJoin('official', 'official.id', 'courseParticipant.officialId')

@@ -6,6 +6,12 @@ import type {Day} from '../../platform/thai/day.ts'
 import {namedAfterOfficial} from '../names.store.ts'
 import {developmentAddress, keepers, type Recorded} from '../year/year.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    CourseParticipant: 'read' | 'name' | 'judge'
+  }
+}
+
 /** `ocsc` is สำนักงาน ก.พ. */
 export const providers = ['own', 'ocsc', 'other'] as const
 /** As in the personnel file. */
@@ -55,7 +61,8 @@ export type Participant = Recorded & {
   certificate: string | null
 }
 
-export const [courseSubject, participantSubject] = ['Course', 'CourseParticipant'] as const
+export const courseSubject = 'Course'
+export const participantSubject = 'CourseParticipant'
 export const courseAddress = (id: string): string => `${developmentAddress}/courses/${id}`
 
 export const courses = noun('course', {

@@ -5,6 +5,12 @@ import {noun} from '../../platform/noun.ts'
 import type {NavEntry} from '../../platform/slice.ts'
 import type {Day} from '../../platform/thai/day.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    DecorationProposal: 'read' | 'keep'
+  }
+}
+
 declare module '../../platform/db/database.ts' {
   interface Database {
     decorationProposal: Proposal

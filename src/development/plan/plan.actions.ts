@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import {leftService} from '../../personnel/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {unlessThere} from '../../platform/db/unless-there.ts'
 import {alsoBetween, problemAt} from '../../platform/http/between-fields.ts'
 import {choice, optionalChoice, optionalWholeNumber, requiredText, thaiDate} from '../../platform/http/fields.ts'
@@ -27,7 +27,7 @@ import {placesOf} from './superior.actions.ts'
 
 export const longest = {need: 1000, way: 2000, result: 2000}
 
-const held = (work: Work, id: string, action: string, body: Body) =>
+const held = (work: Work, id: string, action: Action<'IndividualPlan'>, body: Body) =>
   plans.held(work, id, action, version.parse(body.version))
 
 /** What is left of its year. */

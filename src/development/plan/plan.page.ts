@@ -1,6 +1,6 @@
 // A plan as its page and its paper show it.
 import {postsHeldOn} from '../../personnel/index.ts'
-import {type Ability, can} from '../../platform/access/ability.ts'
+import {type Ability, type Action, can} from '../../platform/access/ability.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import {type Lang, type Translate, translator} from '../../platform/messages/index.ts'
@@ -42,7 +42,7 @@ async function whole(db: Reader, plan: Plan, today: Day) {
 }
 
 function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: Reading) {
-  const may = (action: string) => can(ability, action, planSubject, plan)
+  const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
   const {id, need, way, method, progress, result, hours} = activity
   const address = `${planAddress(plan.id)}/activities/${id}`
   const writes = may('write') && !isSettled(activity)
@@ -81,7 +81,7 @@ export async function planPage(db: Reader, plan: Plan, reading: Reading) {
     measuresOn(db, today),
     plan.appraisalId ? appraisalWithGaps(db, ability, 'id', plan.appraisalId, today) : null,
   ])
-  const may = (action: string) => can(ability, action, planSubject, plan)
+  const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
   const [address, hindrance] = [planAddress(plan.id), hindranceOf(all)]
   const isAsked = may('accept') ? !plan.officialAgreedOn : may('approve') && !plan.superiorAgreedOn
   const agreement = {

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {showDeleted} from '../../platform/disposal/deleted.page.ts'
 import {deletedOfYear} from '../../platform/disposal/deleted.store.ts'
 import {showDocument} from '../../platform/documents/index.ts'
@@ -45,7 +45,7 @@ const words = (name: keyof typeof act.longest, rows: number) =>
 
 type Form = {
   path: string
-  may: string
+  may: Action<'IndividualPlan'>
   shown(plan: it.Plan, activity: it.Activity | null, reading: Reading): {fields: FieldDefinition[]; values: FormValues}
   act(work: Work, id: string, ctx: Ctx): Promise<void>
 }

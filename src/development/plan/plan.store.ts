@@ -1,6 +1,6 @@
 import {gapsIn, toldAppraisals, wishesIn} from '../../performance/index.ts'
 import {leftService} from '../../personnel/index.ts'
-import type {Ability} from '../../platform/access/ability.ts'
+import type {Ability, Action} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import {readSetting} from '../../platform/settings/index.ts'
@@ -61,7 +61,7 @@ export const plansOfYear = (db: Reader, ability: Ability, fiscalYear: number, fr
 
 /** Plans that wait for the reader's word, or whose activities he has to follow up; `dueOn` is the earliest of these. */
 export function plansWaiting(db: Reader, ability: Ability, today: Day) {
-  const may = (action: string) => visible(ability, action, planSubject, 'individualPlan')
+  const may = (action: Action<'IndividualPlan'>) => visible(ability, action, planSubject, 'individualPlan')
   const overdue = db
     .selectFrom('planActivity')
     .where('progress', 'in', ['open', 'running'])

@@ -6,6 +6,12 @@ import {withEvents} from '../../platform/with-events.ts'
 import {namedAfterOfficial} from '../names.store.ts'
 import {developmentAddress, keepers, type Recorded} from '../year/year.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    IndividualPlan: 'read' | 'write' | 'transcribe' | 'settle' | 'approve' | 'accept'
+  }
+}
+
 export const methods = ['work', 'others', 'course'] as const
 /** What a follow-up can find. `moved`: it goes on in next year's plan. */
 export const findings = ['running', 'done', 'moved'] as const
@@ -62,7 +68,7 @@ export const mayListPlans = (ability: Ability): boolean => canSome(ability, 'rea
 const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor: {officialId}}) => {
   const acting = mandates().filter(({mandate}) => mandate.office === 'governor' && mandate.matters === null)
   const governed = [...units('governor'), ...acting.flatMap((each) => each.units)]
-  const leads = ['read', 'write', 'approve', 'settle']
+  const leads = ['read', 'write', 'approve', 'settle'] as const
   allow(['read', 'write', 'transcribe', 'settle'], planSubject, {unitId: {$in: units(...keepers)}})
   allow('read', planSubject, {unitId: {$in: [...units('unit-head'), ...governed]}})
   allow(leads, planSubject, {superiorId: null, unitId: {$in: governed}})

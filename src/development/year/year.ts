@@ -5,6 +5,13 @@ import {translator} from '../../platform/messages/index.ts'
 import {namesFrom, noun} from '../../platform/noun.ts'
 import {conflict} from '../../platform/refusal.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    DevelopmentYear: 'read' | 'keep'
+    Course: 'read' | 'keep'
+  }
+}
+
 export type Recorded = {id: string; recordedAt: string; recordedByName: string; version: number}
 
 declare module '../../platform/db/database.ts' {
@@ -33,7 +40,7 @@ export const years = noun('developmentYear', {
     label: 'development.one',
     words: 'development',
     abilities({allow, provinces, actor}) {
-      for (const subject of [yearSubject, 'Course']) {
+      for (const subject of [yearSubject, 'Course'] as const) {
         if (actor.officialId !== null) allow('read', subject)
         allow('read', subject, {unitId: {$in: provinces(...insiders)}})
         allow('keep', subject, {unitId: {$in: provinces(...keepers)}})

@@ -7,6 +7,13 @@ import {withEvents} from '../../platform/with-events.ts'
 import {dutySubject, keepersOf} from '../duty.ts'
 import {breachAddress, breachSubject, questionAddress, questionSubject} from './ethics.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    EthicsQuestion: 'read' | 'answer'
+    EthicsBreach: 'read' | 'keep'
+  }
+}
+
 const ofYear = {subject: dutySubject, of: 'dutyId', event: 'duties.ethics'} as const
 export const ethicsYears = withEvents('ethicsYear', ofYear)
 export const activities = withEvents('ethicsActivity', {

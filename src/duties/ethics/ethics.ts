@@ -65,7 +65,8 @@ export type BreachTable = Own & {
   reason: string | null
 }
 
-export const [questionSubject, breachSubject] = ['EthicsQuestion', 'EthicsBreach'] as const
+export const questionSubject = 'EthicsQuestion'
+export const breachSubject = 'EthicsBreach'
 
 export const ethicsAddress = '/duties/ethics'
 export const questionAddress = (id: string): string => `${ethicsAddress}/questions/${id}`

@@ -1,5 +1,5 @@
 // The year or item of an address, as far as the reader may see it.
-import {type Ability, can} from '../../platform/access/ability.ts'
+import {type Ability, type Action, can} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {wordsFor} from '../../platform/http/page.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
@@ -16,9 +16,15 @@ import {
 } from '../duty.ts'
 import type {Reading, Section} from '../work-of-kind.ts'
 
-type Action = 'read' | 'answer' | 'keep'
+type DutySubject = 'Duty' | 'DutyItem'
 
-function reading(ctx: Ctx, parts: Parts, duty: DutyTable, allows: (action: Action) => boolean, action: Action) {
+function reading(
+  ctx: Ctx,
+  parts: Parts,
+  duty: DutyTable,
+  allows: (action: Action<DutySubject>) => boolean,
+  action: Action<DutySubject>,
+) {
   if (!allows(action)) throw forbidden()
   const {caller, lang} = ctx.state
   const may = {keep: !duty.closedOn && allows('keep'), answer: !duty.closedOn && allows('answer')}
@@ -30,11 +36,11 @@ function reading(ctx: Ctx, parts: Parts, duty: DutyTable, allows: (action: Actio
   return {...({parts, caller, duty, may, lang, t} satisfies Reading), above: seesYear ? above : []}
 }
 
-const allowing = (ability: Ability, subject: string, row: object) => (action: Action) =>
+const allowing = (ability: Ability, subject: DutySubject, row: object) => (action: Action<DutySubject>) =>
   can(ability, action, subject, row)
 
 /** `above`: the crumbs of a page below it. `kind`: the only one that has this address. @throws Refusal not-found; forbidden */
-export async function anyYear(ctx: Ctx, parts: Parts, action: Action = 'read', kind?: DutyKind) {
+export async function anyYear(ctx: Ctx, parts: Parts, action: Action<DutySubject> = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
   const duty = await duties.one(parts.db, ability, String(ctx.params.id))
   if (!duty || (kind && duty.kind !== kind)) throw notFound()
@@ -48,7 +54,7 @@ export async function openedYear(...asked: Parameters<typeof anyYear>) {
   return read
 }
 
-export async function openedItem(ctx: Ctx, parts: Parts, action: Action = 'read', kind?: DutyKind) {
+export async function openedItem(ctx: Ctx, parts: Parts, action: Action<DutySubject> = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
   const item = await items.one(parts.db, ability, String(ctx.params.id))
   if (!item || (kind && item.kind !== kind)) throw notFound()

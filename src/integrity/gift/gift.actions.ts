@@ -83,7 +83,7 @@ function rule(work: Work, gift: GiftTable, ruling: Ruling, verb: string): Promis
 
 const field = fieldsIn('gift')
 
-const rulingFields: RecordForm<GiftTable>['fields'] = async (gift, t, parts) => {
+const rulingFields: RecordForm<GiftTable, 'Gift'>['fields'] = async (gift, t, parts) => {
   const law = await giftLaw(parts, parts.db)
   const why = gift.outcome ? 'gift.problem.settled' : mayBeKept(gift, law) ? null : 'gift.problem.notCustomary'
   return [
@@ -201,9 +201,9 @@ const forms = {
         readForm(z.object({reason: requiredText(1000)}), body),
       ),
   },
-} satisfies Record<string, RecordForm<GiftTable>>
+} satisfies Record<string, RecordForm<GiftTable, 'Gift'>>
 
-export const giftForms: RecordForms<GiftTable> = {
+export const giftForms: RecordForms<GiftTable, 'Gift'> = {
   subject: giftSubject,
   words: 'gift',
   rows: gifts,

@@ -1,5 +1,5 @@
 // What waits for somebody about gifts and about posts that ask for a declaration.
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import type {Slice, Task} from '../../platform/slice.ts'
 import {addDays} from '../../platform/thai/day.ts'
 import {openPostChanges, ownInterests} from '../interest/interest.store.ts'
@@ -17,7 +17,7 @@ export const giftTasks: NonNullable<Slice['tasks']> = async (parts, {ability, ac
   ])
   const tasks: Task[] = []
   for (const gift of gifts) {
-    const may = (action: string) => can(ability, action, giftSubject, gift)
+    const may = (action: Action<'Gift'>) => can(ability, action, giftSubject, gift)
     const add = (key: string) =>
       tasks.push({
         label: {key: `gift.task.${key}`},

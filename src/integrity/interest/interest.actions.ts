@@ -47,7 +47,7 @@ export async function declareInterest(work: Work, of: string, body: Sent['body']
   return interests.add(work, 'declare', {...readForm(schema, body), officialId, unitId, declaredOn: work.today})
 }
 
-export const interestForms: RecordForms<InterestTable> = {
+export const interestForms: RecordForms<InterestTable, 'Interest'> = {
   subject: interestSubject,
   words: 'interest',
   rows: interests,
@@ -86,7 +86,7 @@ const restating = (
   from: PostChangeTable['state'],
   state: PostChangeTable['state'],
   verb: string,
-): RecordForm<PostChangeTable> => ({
+): RecordForm<PostChangeTable, 'PostChange'> => ({
   action: 'waive',
   isOpen: (change) => change.state === from && change.naccToldOn === null,
   fields: () => [fieldsIn('gift')('reason', 'textarea', {max: 1000})],
@@ -94,7 +94,7 @@ const restating = (
     postChanges.change(work, change, {state}, verb, readForm(z.object({reason: requiredText(1000)}), body)),
 })
 
-export const postChangeForms: RecordForms<PostChangeTable> = {
+export const postChangeForms: RecordForms<PostChangeTable, 'PostChange'> = {
   subject: postChangeSubject,
   words: 'postChange',
   rows: postChanges,

@@ -47,7 +47,7 @@ export const interestAbilities: DefineAbilities = ({actor, allow, forbid, provin
   if (actor.kind !== 'account') return
   const {officialId} = actor
   const ofHr = {unitId: {$in: provinces('hr-head', 'hr-officer')}}
-  for (const subject of [interestSubject, postChangeSubject]) {
+  for (const subject of [interestSubject, postChangeSubject] as const) {
     if (officialId) allow(['read', 'declare'], subject, {officialId})
     allow(['read', 'list', 'declare'], subject, ofHr)
     allow(['read', 'list'], subject, {unitId: {$in: provinces('governor')}})

@@ -1,13 +1,21 @@
 // A bar on a docket closes its offers, items and resolutions too, from the moment it is set and whatever the meeting
 // recorded.
-import type {DefineAbilities} from '../../platform/access/ability.ts'
+import type {DefineAbilities, Ties} from '../../platform/access/ability.ts'
 import {hasRole} from '../../platform/access/actor.ts'
 import type {TiesOf} from '../../platform/slice.ts'
 import {barredMatters} from './resolution.store.ts'
 
-const [barredOffers, barredItems] = ['integrity.barred-offers', 'integrity.barred-items']
+declare module '../../platform/access/ability.ts' {
+  interface TieLists {
+    'integrity.barred-offers': string[]
+    'integrity.barred-items': string[]
+  }
+}
 
-export const matterTies: TiesOf = async (db, actor): Promise<Record<string, string[]>> => {
+const barredOffers = 'integrity.barred-offers'
+const barredItems = 'integrity.barred-items'
+
+export const matterTies: TiesOf = async (db, actor): Promise<Ties> => {
   if (!actor.token && !hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   const rows = await barredMatters(db, actor)
   return {[barredOffers]: rows.map(({offerId}) => offerId), [barredItems]: rows.flatMap(({itemId}) => itemId ?? [])}

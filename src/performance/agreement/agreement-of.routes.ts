@@ -1,5 +1,5 @@
 // Finds the agreement that an address names, if the reader may see it.
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {idPattern} from '../../platform/ids.ts'
 import {conflict, forbidden, notFound} from '../../platform/refusal.ts'
@@ -16,7 +16,7 @@ export async function agreementOf(ctx: Ctx, parts: Parts): Promise<NamedAgreemen
 }
 
 /** The same, for readers who may also do this to it. @throws Refusal not-found, forbidden */
-export async function agreementTo(ctx: Ctx, parts: Parts, action: string): Promise<NamedAgreement> {
+export async function agreementTo(ctx: Ctx, parts: Parts, action: Action<'Agreement'>): Promise<NamedAgreement> {
   const row = await agreementOf(ctx, parts)
   if (!can(ctx.state.caller.ability, action, 'Agreement', row)) throw forbidden()
   return row

@@ -1,4 +1,6 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
+
+import type {Action} from '../../platform/access/ability.ts'
 import {decisionAddress} from '../../platform/decision/index.ts'
 import {storeFile} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -33,7 +35,7 @@ const change = changing(agreementOf, agreementAddress, 'agreement.said.')
 type Page = (row: NamedAgreement, given: Given, reader: PageReader) => Parameters<typeof show>[3]
 
 export function signingRoutesOf(router: Routes, parts: Parts): void {
-  const form = (path: string, action: string, page: Page, submit: (ctx: Ctx) => Promise<Done>) =>
+  const form = (path: string, action: Action<'Agreement'>, page: Page, submit: (ctx: Ctx) => Promise<Done>) =>
     formRoute(router, {
       path: `${one}/${path}`,
       show: async (ctx, given) => {

@@ -20,7 +20,8 @@ function allowSuperior(
     {...as('reviewer'), state: {$in: afterScoring}},
     {...as('upper'), state: {$in: afterForwarding}},
   ]
-  for (const subject of ['Appraisal', 'AppraisalResult']) for (const which of whenCome) allow('read', subject, which)
+  for (const subject of ['Appraisal', 'AppraisalResult'] as const)
+    for (const which of whenCome) allow('read', subject, which)
   allow('review', 'Appraisal', {...as('reviewer'), state: 'scored'})
   allow('review', 'Appraisal', {...as('upper'), state: 'forwarded'})
   allow('witness', 'Appraisal', {...as('assessor'), state: 'told'})
@@ -43,9 +44,9 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
   if (has(...rulers)) allow('read', 'AppraisalRound', {unitId: {$in: units(...rulers)}})
   if (has(...keepers)) {
     const kept = {unitId: {$in: units(...keepers)}}
-    for (const subject of ['AppraisalRound', 'Appraisal', 'AppraisalGrievance', 'UnitAssessor'])
+    for (const subject of ['AppraisalRound', 'Appraisal', 'AppraisalGrievance', 'UnitAssessor'] as const)
       allow(['read', 'keep'], subject, kept)
-    for (const subject of ['AppraisalResult', 'AppraisalShare']) allow('read', subject, kept)
+    for (const subject of ['AppraisalResult', 'AppraisalShare'] as const) allow('read', subject, kept)
     allow('witness', 'Appraisal', {...kept, state: 'told'})
     allow('transcribe', 'Appraisal', {...kept, state: {$in: underReview}})
     allow('transcribe', 'AppraisalShare', {...kept, state: {$in: ['agreeing', 'under-way']}})
@@ -53,7 +54,8 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
     allow('appraise', 'Unit', {id: {$in: units(...keepers)}})
   }
   if (has('unit-head'))
-    for (const subject of ['Appraisal', 'AppraisalResult']) allow('read', subject, {unitId: {$in: units('unit-head')}})
+    for (const subject of ['Appraisal', 'AppraisalResult'] as const)
+      allow('read', subject, {unitId: {$in: units('unit-head')}})
   const allowOffice = (office: Office, unitIds: string[]) =>
     allowSuperior(allow, (place) => ({[`${place}Office`]: office, unitId: {$in: unitIds}}))
   if (has('governor')) allowOffice('governor', units('governor'))

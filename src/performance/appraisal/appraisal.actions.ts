@@ -1,5 +1,7 @@
 // What happens after a form is scored: superiors review it, and the official is told, acknowledges the result or files
 // a grievance.
+
+import type {Action} from '../../platform/access/ability.ts'
 import {conflict, invalidField, notFound, Refusal} from '../../platform/refusal.ts'
 import type {Work} from '../../platform/work.ts'
 import {formsObjectedTo, hasOpenList} from '../calibration/screening/index.ts'
@@ -20,7 +22,12 @@ import {developments, forms, grievances, reviews} from './records.store.ts'
 import type {AppraisalTable} from './tables.ts'
 
 /** @throws Refusal not-found; forbidden; conflict: `version` is not the current one */
-async function formHeld(work: Work, id: string, action: string, version: number | null): Promise<AppraisalTable> {
+async function formHeld(
+  work: Work,
+  id: string,
+  action: Action<'Appraisal'>,
+  version: number | null,
+): Promise<AppraisalTable> {
   if (!(await forms.one(work.db, work.ability, id))) throw notFound()
   // what somebody may do depends on the state, so whoever sent an old form is told of the change first
   const form = await forms.locked(work, id, version)

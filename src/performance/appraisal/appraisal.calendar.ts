@@ -8,7 +8,8 @@ import {formsWaiting, toAgree, toAssessOneself, toScore, type Waiting} from './t
 
 /** The next day of each step of an appraisal that is the reader's to take. */
 export async function appraisalEntries({db}: Parts, {ability, actor}: Caller, {to}: Days): Promise<CalendarEntry[]> {
-  const [assesses, assessed] = ['assess', 'self-assess'].map((action) => canSome(ability, action, shareSubject))
+  const assesses = canSome(ability, 'assess', shareSubject)
+  const assessed = canSome(ability, 'self-assess', shareSubject)
   const step = async (name: string, href: string, waiting?: Promise<Waiting> | false): Promise<CalendarEntry[]> => {
     const day = waiting && (await waiting).dueOn
     const key = `appraisal-${name}-${actor.accountId}`

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import {formatDay} from '../../platform/thai/buddhist-date.ts'
 import {fullName} from '../../platform/thai/person-name.ts'
@@ -46,7 +46,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
   const {form, shares, reviews, development, grievances, history} = read
   const {ability, lang, t} = reader
   const address = formAddress(form.id)
-  const may = (action: string) => can(ability, action, appraisalSubject, form)
+  const may = (action: Action<'Appraisal'>) => can(ability, action, appraisalSubject, form)
   const sees = can(ability, 'read', resultSubject, form)
   const develops = may('develop')
   const day = (of: string) => formatDay(of, lang, 'long')

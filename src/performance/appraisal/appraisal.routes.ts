@@ -1,4 +1,4 @@
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import {showDocument} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {actionRoute, callerOf, changing, formRoute, type Given} from '../../platform/http/form-route.ts'
@@ -184,7 +184,13 @@ async function historyOf(ctx: Ctx, parts: Parts, id: string) {
 type OwnPage = typeof reviewPage
 
 /** Opens a form only for people who may send it. */
-async function showOwn(ctx: Ctx, parts: Parts, action: string, given: Given, page: OwnPage): Promise<void> {
+async function showOwn(
+  ctx: Ctx,
+  parts: Parts,
+  action: Action<'Appraisal'>,
+  given: Given,
+  page: OwnPage,
+): Promise<void> {
   const form = await formOf(ctx, parts)
   if (given.values === null && !can(ctx.state.caller.ability, action, appraisalSubject, form)) throw forbidden()
   show(ctx, parts, 'form', page(form, given, readerOf(ctx, parts)), given.status)

@@ -1,5 +1,5 @@
 // One share of a form as a card: its indicators, the scores and comments, and what the reader may do with it.
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {Office} from '../../platform/access/mandate.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import {formatDecimal, formatWeight} from '../decimal.ts'
@@ -33,7 +33,7 @@ export function shareShown(
   const {ability, t} = reader
   const address = shareAddress(share)
   const own = items.filter(({shareId}) => shareId === share.id)
-  const may = (action: string) => can(ability, action, shareSubject, share)
+  const may = (action: Action<'AppraisalShare'>) => can(ability, action, shareSubject, share)
   const isScored = share.state === 'scored'
   const writes = may('assess') || (may('self-assess') && share.state === 'agreeing')
   const fromPaper = may('transcribe') && !may('assess') && !isScored

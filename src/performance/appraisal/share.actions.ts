@@ -1,5 +1,5 @@
 // Settles the indicators of a share, and records how the official and the assessor rate them.
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {newId} from '../../platform/ids.ts'
 import {conflict, forbidden, notFound} from '../../platform/refusal.ts'
 import {assertUnchanged, type More} from '../../platform/with-events.ts'
@@ -30,7 +30,7 @@ async function shareHeld(
   work: Work,
   {appraisalId, shareId}: Place,
   version: number,
-  ...actions: string[]
+  ...actions: Action<'AppraisalShare'>[]
 ): Promise<Held> {
   if (!(await visibleShare(work.db, work.ability, appraisalId, shareId))) throw notFound()
   const form = await forms.locked(work, appraisalId, null)

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {actionRoute, callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show} from '../../platform/http/page.ts'
@@ -21,7 +21,7 @@ import {nextToAssess} from './tasks.store.ts'
 const one = shareAddress({appraisalId: ':id', id: ':share'})
 
 /** The assessor, or HR copying what the assessor signed on paper. */
-const scoring = ['assess', 'transcribe']
+const scoring: Action<'AppraisalShare'>[] = ['assess', 'transcribe']
 
 /** The pages of one share: its indicators, the official's own view and the assessor's levels. */
 export function shareRoutes(router: Routes, parts: Parts): void {
@@ -76,14 +76,19 @@ async function shareOf(ctx: Ctx, parts: Parts): Promise<ShareRead> {
   return {form, share, items: await itemsOfShares(parts.db, [share.id]), back}
 }
 
-const may = (ctx: Ctx, action: string, {share}: Pick<ShareRead, 'share'>): boolean =>
+const may = (ctx: Ctx, action: Action<'AppraisalShare'>, {share}: Pick<ShareRead, 'share'>): boolean =>
   can(ctx.state.caller.ability, action, shareSubject, share)
 
 /**
  * The same for a page with a form. It refuses to open when the share is already scored, unless it has typed values to
  * give back.
  */
-async function shareFor(ctx: Ctx, parts: Parts, given: Given, ...actions: string[]): Promise<ShareRead> {
+async function shareFor(
+  ctx: Ctx,
+  parts: Parts,
+  given: Given,
+  ...actions: Action<'AppraisalShare'>[]
+): Promise<ShareRead> {
   const read = await shareOf(ctx, parts)
   if (!actions.some((action) => may(ctx, action, read))) throw forbidden()
   if (given.values === null && read.share.state === 'scored') throw conflict('appraisal.problem.scored')
@@ -91,7 +96,7 @@ async function shareFor(ctx: Ctx, parts: Parts, given: Given, ...actions: string
 }
 
 async function showLevels(ctx: Ctx, parts: Parts, by: 'self' | 'assessor', given: Given): Promise<void> {
-  const read = await shareFor(ctx, parts, given, ...(by === 'self' ? ['self-assess'] : scoring))
+  const read = await shareFor(ctx, parts, given, ...(by === 'self' ? (['self-assess'] as const) : scoring))
   if (given.values === null && read.share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
   const reported = await reportedLevels(
     parts.db,
@@ -104,7 +109,7 @@ async function showLevels(ctx: Ctx, parts: Parts, by: 'self' | 'assessor', given
 async function submitLevels(
   ctx: Ctx,
   parts: Parts,
-  actions: readonly string[],
+  actions: readonly Action<'AppraisalShare'>[],
   said: string,
   act: typeof scoreShare,
 ): Promise<Done> {

@@ -1,6 +1,6 @@
 // Forms and shares that wait for a reader, and the reader's own forms.
 import {sql} from 'kysely'
-import {type Ability, can} from '../../platform/access/ability.ts'
+import {type Ability, type Action, can} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import type {Reader} from '../../platform/db/database.ts'
 import type {Day} from '../../platform/thai/day.ts'
@@ -18,7 +18,7 @@ export const ownAppraisals = (db: Reader, officialId: string): Promise<Appraisal
     .limit(sql.lit(pageSize))
     .execute()
 
-const shares = (db: Reader, ability: Ability, action: string) =>
+const shares = (db: Reader, ability: Ability, action: Action<'AppraisalShare'>) =>
   db
     .selectFrom('appraisalShare')
     .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisalShare.roundId')

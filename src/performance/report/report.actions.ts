@@ -1,3 +1,4 @@
+import type {Action} from '../../platform/access/ability.ts'
 import {keepIssued} from '../../platform/documents/index.ts'
 import {conflict, invalid, notFound} from '../../platform/refusal.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -12,7 +13,7 @@ import {lockedReport, reports} from './report.store.ts'
 import {progressOf, type ReportInput, scoreOfPeriod} from './report.ts'
 
 /** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
-async function reportFor(work: Work, id: string, period: number, action: string, version: number) {
+async function reportFor(work: Work, id: string, period: number, action: Action<'Agreement'>, version: number) {
   const agreement = await agreements.held(work, id, action, null)
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
   const report = await lockedReport(work.db, id, period)

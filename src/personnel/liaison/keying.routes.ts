@@ -1,5 +1,5 @@
 // The lists of what must be keyed into DPIS and SEIS: orders, the lines of one, and differences where ours is right.
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome, type Subject} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {callerOf, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -33,7 +33,7 @@ const viewOf = (ctx: Ctx): (typeof views)[number] => (queryOf(ctx).view === 'key
 export function keyingRoutes(router: Routes, parts: Parts): void {
   type Show = (ctx: Ctx, parts: Parts, given: Given) => Promise<void>
   type Act = (work: Work, ticks: Ticks, ctx: Ctx) => Promise<number>
-  function list(path: string, [action, subject]: [string, string], page: Show, act: Act) {
+  function list<S extends Subject>(path: string, [action, subject]: [Action<S>, S], page: Show, act: Act) {
     function allowed(ctx: Ctx): Ctx {
       if (!canSome(ctx.state.caller.ability, action, subject)) throw notFound()
       return ctx

@@ -1,5 +1,5 @@
 // Liaison with the ก.พ. office: its systems are compared with the register by file, and its letters are answered.
-import {type Ability, canSome, type DefineAbilities} from '../../platform/access/ability.ts'
+import {type Ability, type Action, canSome, type DefineAbilities, type Subject} from '../../platform/access/ability.ts'
 import type {Translate} from '../../platform/messages/index.ts'
 import {noun} from '../../platform/noun.ts'
 import {registrars} from '../abilities.ts'
@@ -41,7 +41,7 @@ export const letters = noun('commissionLetter', {
   page: {label: 'commissionLetter.one', words: 'commissionLetter', href: letterAddress},
 })
 
-const sections = [
+const sections: {label: string; href: string; subject: Subject; action?: Action}[] = [
   {label: 'comparison.many', href: comparisonsAddress, subject: 'Comparison'},
   {label: 'liaison.keying.orders', href: keyingAddress, subject: 'Order', action: 'draft'},
   {label: 'liaison.keying.differences', href: keyingOfDifferences, subject: 'Comparison'},

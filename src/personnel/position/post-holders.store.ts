@@ -1,6 +1,6 @@
 // The holders of numbered posts on a day, for slices whose records belong to a post rather than a person.
 import {sql} from 'kysely'
-import type {Ability} from '../../platform/access/ability.ts'
+import type {Ability, Action} from '../../platform/access/ability.ts'
 import {visible} from '../../platform/access/visible.ts'
 import {inBatches} from '../../platform/db/batches.ts'
 import type {Reader} from '../../platform/db/database.ts'
@@ -35,7 +35,7 @@ export async function postsOnDay(db: Reader, ids: readonly string[], day: Day): 
   return found
 }
 
-const allowed = (db: Reader, ability: Ability, action: string) =>
+const allowed = (db: Reader, ability: Ability, action: Action<'Position'>) =>
   db
     .selectFrom('position')
     .innerJoin('unit', 'unit.id', 'position.unitId')
@@ -44,7 +44,7 @@ const allowed = (db: Reader, ability: Ability, action: string) =>
     .where(visible(ability, action, 'Position', 'position'))
 
 /** Posts for which an ability allows an action, found by part of the title or number. Abolished posts are left out. */
-export const postsFound = (db: Reader, ability: Ability, action: string, text: string, limit: number) =>
+export const postsFound = (db: Reader, ability: Ability, action: Action<'Position'>, text: string, limit: number) =>
   allowed(db, ability, action)
     .where(({ref}) => contains(ref('position.searchText'), searchText(text)))
     .orderBy('position.sortKey')
@@ -53,5 +53,5 @@ export const postsFound = (db: Reader, ability: Ability, action: string, text: s
     .execute()
 
 /** The same for one post, by id. */
-export const postAllowed = (db: Reader, ability: Ability, action: string, id: string) =>
+export const postAllowed = (db: Reader, ability: Ability, action: Action<'Position'>, id: string) =>
   allowed(db, ability, action).where('position.id', '=', id).executeTakeFirst()

@@ -1,5 +1,7 @@
 // What all changes of units share: the permission, the lock on the trees, the dated state, and the abilities that
 // must be renewed.
+
+import type {Action} from '../../platform/access/ability.ts'
 import {isDuplicate} from '../../platform/db/dialect.ts'
 import {renewAbilities} from '../../platform/identity/renew-abilities.ts'
 import {conflict, invalid, invalidField, notFound} from '../../platform/refusal.ts'
@@ -13,7 +15,7 @@ import {dayProblem, type Unit, type UnitState} from './unit.ts'
  * Loads a unit to be changed, with all other units. Locks the trees of the province.
  * @throws Refusal not-found, forbidden; conflict when the unit is closed or has another version than `seen`
  */
-export async function loadUnit(work: Work, id: string, seen: number, action: string) {
+export async function loadUnit(work: Work, id: string, seen: number, action: Action<'Unit'>) {
   const unit = await visibleUnit(work.db, work.ability, id)
   if (!unit) throw notFound()
   work.require(action, 'Unit', unit)

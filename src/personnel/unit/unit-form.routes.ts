@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {callerOf, type Done, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show, wordsFor} from '../../platform/http/page.ts'
@@ -87,7 +87,7 @@ async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
 
 type UnitChange<S extends z.ZodType> = {
   resource: string
-  action: string
+  action: Action<'Unit'>
   schema: S
   act(work: Work, id: string, input: z.output<S>): Promise<void>
   page(context: UnitFormContext, unit: Unit, units: readonly Unit[]): object | Promise<object>
@@ -120,7 +120,7 @@ function idOf(ctx: Ctx): string {
   return id
 }
 
-async function unitFor(ctx: Ctx, parts: Parts, action: string): Promise<Unit> {
+async function unitFor(ctx: Ctx, parts: Parts, action: Action<'Unit'>): Promise<Unit> {
   const {ability} = ctx.state.caller
   const unit = await visibleUnit(parts.db, ability, idOf(ctx))
   if (!unit) throw notFound()

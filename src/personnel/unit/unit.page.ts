@@ -1,4 +1,4 @@
-import type {Ability} from '../../platform/access/ability.ts'
+import type {Ability, Action} from '../../platform/access/ability.ts'
 import {can} from '../../platform/access/ability.ts'
 import type {Lang, Translate} from '../../platform/messages/index.ts'
 import type {Panel} from '../../platform/slice.ts'
@@ -23,7 +23,7 @@ const addressOf = (id: string): string => `${unitsAddress}/${id}`
 
 export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Translate) {
   const {unit, units, states, history} = read
-  const may = (action: string) => unit.closedOn === null && can(ability, action, 'Unit', unit)
+  const may = (action: Action<'Unit'>) => unit.closedOn === null && can(ability, action, 'Unit', unit)
   const named = (id: string | null) => units.find((each) => each.id === id) ?? null
   const verbs = unit.kind === 'province' ? (['rename'] as const) : (['rename', 'move', 'merge', 'close'] as const)
   return {

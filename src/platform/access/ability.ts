@@ -1,16 +1,44 @@
 // What an actor may do, as CASL rules: slices define them with `allow` and `forbid`; everybody else only asks, with
 // `can`.
-import {AbilityBuilder, createMongoAbility, type MongoAbility, subject as tagged} from '@casl/ability'
+import {
+  AbilityBuilder,
+  createMongoAbility,
+  type ForcedSubject,
+  type MongoAbility,
+  subject as tagged,
+} from '@casl/ability'
 import type {Actor, Role} from './actor.ts'
 import {type ConditionSource, holds, readCondition} from './conditions.ts'
 import {type Mandate, placeOf} from './mandate.ts'
 
-/** Actions are verbs of the domain ('read', 'correct', 'reveal'); subjects are nouns in PascalCase ('Official'). */
-export type Ability = MongoAbility<[string, string | Record<string, unknown>]>
+/** Each module adds its subjects, with the actions that exist on them: `Official: 'read' | 'correct'`. */
+// biome-ignore lint/suspicious/noEmptyInterface: modules add to it
+export interface Permissions {}
+export type Subject = keyof Permissions
+export type Action<S extends Subject = Subject> = Permissions[S]
 
-type Define = (
-  action: string | string[],
-  subject: string,
+/** Each module adds the names of its ties: `'committee.barred-items': string[]`. See `TiesOf`. */
+// biome-ignore lint/suspicious/noEmptyInterface: modules add to it
+export interface TieLists {}
+export type TieName = keyof TieLists
+export type Ties = Readonly<Partial<TieLists>>
+
+type Untyped = MongoAbility<[string, string | ForcedSubject<string>]>
+type Rules = ReturnType<Untyped['rulesFor']>
+
+/** The part of CASL's ability that is used, with each action checked against its subject. */
+export type Ability = {
+  readonly rules: Untyped['rules']
+  can(action: 'manage', subject: 'all'): boolean
+  can<S extends Subject>(action: Action<S>, subject: S | ForcedSubject<S>, field?: string): boolean
+  rulesFor<S extends Subject>(action: Action<S>, subject: S, field?: string): Rules
+  possibleRulesFor<S extends Subject>(action: Action<S>, subject: S): Rules
+}
+
+/** `manage` is CASL's word for every action. */
+type Define = <S extends Subject>(
+  action: Action<S> | readonly Action<S>[] | 'manage',
+  subject: S,
   ...more: [] | [ConditionSource] | [string[], ConditionSource?]
 ) => void
 
@@ -27,7 +55,7 @@ export type Abilities = {
   /** The provinces in which the actor holds one of these roles, at whatever unit. */
   provinces(...roles: Role[]): string[]
   /** Ids of single records that concern the actor, by the name of the tie: see `TiesOf`. */
-  tied(to: string): string[]
+  tied(to: TieName): string[]
   /** What the actor may decide in another's place, with the units that each mandate reaches, and their provinces. */
   mandates(): {mandate: Mandate; units: string[]; provinces: string[]}[]
 }
@@ -40,10 +68,8 @@ export type Reach = Map<string, string[]>
 /** The key under which `Reach` holds the province of a grant. */
 export const provinceOfGrant = (grantId: string): string => `province of ${grantId}`
 
-export type Ties = Readonly<Record<string, string[]>>
-
 export function buildAbility(parts: DefineAbilities[], actor: Actor, reach: Reach, ties: Ties = {}): Ability {
-  const {can, cannot, rules} = new AbilityBuilder<Ability>(createMongoAbility)
+  const {can, cannot, rules} = new AbilityBuilder<Untyped>(createMongoAbility)
   const granted = (wanted: Role[]) => actor.grants.filter((grant) => wanted.includes(grant.role))
   const define: Abilities = {
     actor,
@@ -69,7 +95,7 @@ export function buildAbility(parts: DefineAbilities[], actor: Actor, reach: Reac
   else for (const part of parts) part(define)
   // a prohibition holds whatever another slice allows: in CASL the last rule decides
   const last = rules.toSorted((one, other) => Number(one.inverted ?? false) - Number(other.inverted ?? false))
-  return createMongoAbility(last, {conditionsMatcher})
+  return createMongoAbility<Untyped>(last, {conditionsMatcher})
 }
 
 /** A rule over the units of roles that the actor does not have. */
@@ -85,11 +111,21 @@ const conditionsMatcher = (source: ConditionSource) => {
 }
 
 /** Whether the ability allows an action on one row. The row is copied, because CASL marks what it is given. */
-export const can = (ability: Ability, action: string, type: string, row: object, field?: string): boolean =>
-  ability.can(action, tagged(type, {...row}) as never, field)
+export const can = <S extends Subject>(
+  ability: Ability,
+  action: Action<S>,
+  type: S,
+  row: object,
+  field?: string,
+): boolean => ability.can(action, tagged(type, {...row}), field)
 
 /** The same for many fields of one row, which is examined only once. */
-export function canOn(ability: Ability, action: string, type: string, row: object): (field: string) => boolean {
+export function canOn<S extends Subject>(
+  ability: Ability,
+  action: Action<S>,
+  type: S,
+  row: object,
+): (field: string) => boolean {
   const given = tagged(type, {...row})
   const rules = ability.possibleRulesFor(action, type).filter((rule) => rule.matchesConditions(given as never))
   return (field) => {
@@ -99,4 +135,5 @@ export function canOn(ability: Ability, action: string, type: string, row: objec
 }
 
 /** Whether the ability allows the action on any row at all: for navigation, never for data. */
-export const canSome = (ability: Ability, action: string, type: string): boolean => ability.can(action, type)
+export const canSome = <S extends Subject>(ability: Ability, action: Action<S>, type: S): boolean =>
+  ability.can(action, type)

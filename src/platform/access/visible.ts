@@ -2,17 +2,17 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {keptFor} from '../kept.ts'
-import type {Ability} from './ability.ts'
+import type {Ability, Action, Subject} from './ability.ts'
 import {always, type ConditionSource, never, readCondition, toSql} from './conditions.ts'
 
 /**
  * The rows of `alias` on which the ability allows the action (or allows it for one field). As in CASL, later rules
  * override earlier ones: starting from nothing, each rule in turn adds its rows or takes them away.
  */
-export function visible(
+export function visible<S extends Subject>(
   ability: Ability,
-  action: string,
-  subject: string,
+  action: Action<S>,
+  subject: S,
   alias: string,
   field?: string,
 ): Expression<SqlBool> {
@@ -36,8 +36,12 @@ export const amongFew = (rows: Expression<SqlBool>): Expression<SqlBool> =>
  * the form `{field: value}` or `{field: {$in: [...]}}`. Null when the rules have another form; then only `visible` will
  * do.
  */
-export const branches = (ability: Ability, action: string, subject: string, field?: string): Branch[] | null =>
-  branchesOf(ability.rulesFor(action, subject, field))
+export const branches = <S extends Subject>(
+  ability: Ability,
+  action: Action<S>,
+  subject: S,
+  field?: string,
+): Branch[] | null => branchesOf(ability.rulesFor(action, subject, field))
 
 export type Branch = {field: string; values: string[]}
 
@@ -61,7 +65,7 @@ type Reached = ReadonlyMap<string, ReadonlySet<string>> | 'all'
 
 const keptReach = keptFor<Ability, Reached>(100)
 
-function reachOf(ability: Ability, action: string, subject: string, field?: string): Reached {
+function reachOf(ability: Ability, action: Action, subject: Subject, field?: string): Reached {
   const rules = ability.rulesFor(action, subject, field)
   if (rules.length > 0 && rules.every((rule) => !rule.inverted && !rule.conditions)) return 'all'
   const found = branches(ability, action, subject, field)
@@ -74,10 +78,10 @@ function reachOf(ability: Ability, action: string, subject: string, field?: stri
  * whose SQL is written by hand. @throws Error for rules over other fields, or of a form that `branches` does not know,
  * because such a list could show the wrong rows
  */
-export function reaches(
+export function reaches<S extends Subject>(
   ability: Ability,
-  action: string,
-  subject: string,
+  action: Action<S>,
+  subject: S,
   known: Readonly<Record<string, string>>,
   field?: string,
 ): boolean {

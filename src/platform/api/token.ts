@@ -4,6 +4,12 @@ import {choice, choices, requiredText, thaiDate} from '../http/fields.ts'
 import {noun} from '../noun.ts'
 import {addDays, addYears, type Day} from '../thai/day.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Token: 'read' | 'make' | 'know' | 'revoke' | 'oversee'
+  }
+}
+
 export const accesses = ['read', 'write'] as const
 
 export type TokenTable = {

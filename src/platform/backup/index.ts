@@ -5,6 +5,12 @@ import type {Slice} from '../slice.ts'
 import {backupSubject, backupsMade, makeBackupJob} from './backup.store.ts'
 import {restoreRoutes} from './restore.routes.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Backup: 'read' | 'make'
+  }
+}
+
 export {firstInstant, isKeyCopied, lastBackup, makeBackupJob} from './backup.store.ts'
 
 export const backup: Slice = {

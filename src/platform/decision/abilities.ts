@@ -1,6 +1,13 @@
 import type {DefineAbilities} from '../access/ability.ts'
 import {type Office, offices} from '../access/mandate.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    DecisionStep: 'read' | 'decide' | 'follow' | 'record'
+    Decision: 'read' | 'recall'
+  }
+}
+
 /** Papers that pass through the governor's front office. */
 const throughFrontOffice = {office: {$in: ['governor', 'deputy-governor']}}
 

@@ -1,5 +1,5 @@
 import type {Expression} from 'kysely'
-import type {Ability} from '../access/ability.ts'
+import type {Ability, Action} from '../access/ability.ts'
 import {visible} from '../access/visible.ts'
 import {inBatches} from '../db/batches.ts'
 import type {Reader, Writer} from '../db/database.ts'
@@ -8,7 +8,7 @@ import type {Day} from '../thai/day.ts'
 import {outStates} from './decision.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-const stepsAllowed = (db: Reader, ability: Ability, actions: readonly string[]) =>
+const stepsAllowed = (db: Reader, ability: Ability, actions: readonly Action<'DecisionStep'>[]) =>
   db
     .selectFrom('decisionStep as step')
     .select('step.decisionId')

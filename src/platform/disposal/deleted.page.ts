@@ -1,4 +1,4 @@
-import {can} from '../access/ability.ts'
+import {can, type Subject} from '../access/ability.ts'
 import type {Ctx} from '../http/context.ts'
 import type {Crumb} from '../http/page.ts'
 import {codeOf} from '../ids.ts'
@@ -11,7 +11,7 @@ import {showDestroyed} from './destroyed.page.ts'
  * For an address that has no record. Nobody knows any more whose a deleted one was, so only those are told who read all
  * of its kind in the province. @throws Refusal not-found
  */
-export async function showDeleted(ctx: Ctx, parts: Parts, subject: string, above: Crumb): Promise<void> {
+export async function showDeleted(ctx: Ctx, parts: Parts, subject: Subject, above: Crumb): Promise<void> {
   const row = await deletedById(parts.db, subject, String(ctx.params.id))
   if (!row || !can(ctx.state.caller.ability, 'read', subject, {unitId: row.unitId})) throw notFound()
   const {id, destroyedOn} = row

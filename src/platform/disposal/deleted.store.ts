@@ -1,6 +1,6 @@
 // A record about one person is deleted whole. All that stays says that there was one, and of which year.
 
-import type {Ability} from '../access/ability.ts'
+import type {Ability, Subject} from '../access/ability.ts'
 import {visible} from '../access/visible.ts'
 import type {Reader} from '../db/database.ts'
 import {lockRow} from '../db/dialect.ts'
@@ -20,7 +20,7 @@ declare module '../db/database.ts' {
 type Counted = {unitId: string; fiscalYear: number | null}
 
 type Kind<Row> = {
-  subject: string
+  subject: Subject
   /** Null while it has not ended, or something depends on it. */
   endedOn(row: Row, db: Reader): Day | null | Promise<Day | null>
   /** Where a name may stand beside the row's own words. */

@@ -1,5 +1,5 @@
 // What a slice says of a kind of record, so that it can be put on a disposal list and destroyed.
-import type {Ability} from '../access/ability.ts'
+import type {Ability, Subject} from '../access/ability.ts'
 import type {Reader} from '../db/database.ts'
 import type {Keys} from '../secrets.ts'
 import type {Day} from '../thai/day.ts'
@@ -16,8 +16,7 @@ export const wordsIn = (row: object): string[] =>
   Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
 export type Disposable = {
-  /** The record's name in abilities. */
-  subject: string
+  subject: Subject
   /** What this reader may read of those that ended by a day and are still there, the oldest first; or only one. */
   ended(db: Reader, ability: Ability, until: Day, id: string | undefined, today: Day): Promise<Ended[]>
   /** The id of the record with this number, ended or not, if the reader may read it and it is still there. */

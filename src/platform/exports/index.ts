@@ -1,6 +1,12 @@
 import type {Slice} from '../slice.ts'
 import {exportRecord} from './export.record.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Export: 'read'
+  }
+}
+
 export {exportRoutes} from './export.routes.ts'
 export {exportJob} from './export-job.ts'
 export {mostDirect, type Sheet, type SheetAsked, type SheetForm, type SheetOf} from './sheet.ts'

@@ -3,6 +3,12 @@ import {hasRole} from '../access/actor.ts'
 import {later} from '../later.ts'
 import type {Slice} from '../slice.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Health: 'read'
+  }
+}
+
 const firstSteps = later(async () => (await import('./first-steps.ts')).firstSteps)
 
 export {type Check, doctor} from './checks.ts'

@@ -1,6 +1,14 @@
 import type {DefineAbilities} from '../access/ability.ts'
 import {confirmingRoles, isOfOneRecord, powerfulRoles} from './role-grant.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Account: 'read' | 'settle' | 'create' | 'change' | 'tie' | 'close' | 'reopen' | 'link'
+    RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm'
+    AccountLink: 'read' | 'confirm'
+  }
+}
+
 const heads = ['unit-head', 'head-of-office'] as const
 
 /**

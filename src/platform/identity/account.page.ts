@@ -1,4 +1,4 @@
-import {can} from '../access/ability.ts'
+import {type Action, can} from '../access/ability.ts'
 import {factorCard} from '../factor/reset.page.ts'
 import type {Ctx} from '../http/context.ts'
 import {formModel} from '../http/form.ts'
@@ -72,7 +72,7 @@ export async function accountPage(ctx: Ctx, parts: Parts, account: Account) {
 
 function permissions(ctx: Ctx, account: Account) {
   const {ability} = ctx.state.caller
-  const may = (action: string) => can(ability, action, 'Account', account)
+  const may = (action: Action<'Account'>) => can(ability, action, 'Account', account)
   const open = account.closedAt === null
   return {
     change: may('change'),

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {can} from '../access/ability.ts'
+import {type Action, can} from '../access/ability.ts'
 import type {Ctx} from '../http/context.ts'
 import {actionRoute, callerOf, type Done, formRoute} from '../http/form-route.ts'
 import {show} from '../http/page.ts'
@@ -97,7 +97,7 @@ function idOf(ctx: Ctx): string {
   return id
 }
 
-async function accountOf(ctx: Ctx, parts: Parts, action = 'read') {
+async function accountOf(ctx: Ctx, parts: Parts, action: Action<'Account'> = 'read') {
   const {ability} = ctx.state.caller
   const account = await visibleAccount(parts.db, ability, idOf(ctx))
   if (!account) throw notFound()

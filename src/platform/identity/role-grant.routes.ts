@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {can} from '../access/ability.ts'
+import {type Action, can} from '../access/ability.ts'
 import type {Ctx} from '../http/context.ts'
 import {actionRoute, callerOf, type Done, formRoute} from '../http/form-route.ts'
 import {show} from '../http/page.ts'
@@ -67,7 +67,7 @@ async function grantee(ctx: Ctx, parts: Parts) {
   return account
 }
 
-async function grantOf(ctx: Ctx, parts: Parts, action = 'read') {
+async function grantOf(ctx: Ctx, parts: Parts, action: Action<'RoleGrant'> = 'read') {
   const {ability} = ctx.state.caller
   const grant = await visibleGrant(parts.db, ability, idOf(ctx))
   if (!grant) throw notFound()

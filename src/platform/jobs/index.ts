@@ -3,6 +3,12 @@ import type {Slice} from '../slice.ts'
 import {forgetJobs} from './job.store.ts'
 import type {JobRunner} from './job.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Job: 'read' | 'oversee'
+  }
+}
+
 export {jobRow, type SeenJob} from './job.page.ts'
 export {jobCounts, jobsInTrouble, planJob, unfinishedJobs} from './job.store.ts'
 export type {JobPlan, JobResult, JobRun, JobRunner} from './job.ts'

@@ -2,6 +2,12 @@ import type {DefineAbilities} from '../access/ability.ts'
 import type {Role} from '../access/actor.ts'
 import {offices} from '../access/mandate.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Mandate: 'read' | 'record' | 'end' | 'give' | 'confirm'
+  }
+}
+
 /** Those who may confirm a mandate. */
 const confirming = ['governor', 'deputy-governor', 'head-of-office'] as const
 const recording = ['governor', 'front-office', 'head-of-office'] as const

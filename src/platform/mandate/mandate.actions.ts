@@ -1,4 +1,4 @@
-import {can} from '../access/ability.ts'
+import {type Action, can} from '../access/ability.ts'
 import {openUnits} from '../identity/person.store.ts'
 import {conflict, invalid, notFound, type Problem} from '../refusal.ts'
 import {orderRegister, typedNumberProblem} from '../register/index.ts'
@@ -59,7 +59,7 @@ export async function reachOf(
   return new Set(reached?.get(unitId))
 }
 
-async function mandateFor(work: Work, id: string, version: number, action: string): Promise<MandateTable> {
+async function mandateFor(work: Work, id: string, version: number, action: Action<'Mandate'>): Promise<MandateTable> {
   if (!(await mandates.one(work.db, work.ability, id))) throw notFound()
   const row = await mandates.locked(work, id, null)
   if (row.version !== version || row.endedOn !== null) throw conflict('mandate.problem.changed')

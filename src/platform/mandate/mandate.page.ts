@@ -1,4 +1,4 @@
-import {can, canSome} from '../access/ability.ts'
+import {type Action, can, canSome} from '../access/ability.ts'
 import {mandateKinds, offices} from '../access/mandate.ts'
 import type {PaperKind} from '../decision/paper.ts'
 import {type Names, signatureLines} from '../decision/signature.ts'
@@ -70,7 +70,7 @@ export function mandatePage({row, names, files, history, orderHref}: Shown, read
     note: null,
   })
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
-  const may = (action: string) => row.endedOn === null && can(caller.ability, action, 'Mandate', row)
+  const may = (action: Action<'Mandate'>) => row.endedOn === null && can(caller.ability, action, 'Mandate', row)
   return {
     title: `${row.accountOwner} · ${t(`decision.capacity.${row.kind}`)}`,
     crumbs: [

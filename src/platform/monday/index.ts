@@ -4,6 +4,12 @@ import {later} from '../later.ts'
 import {hasMail} from '../mail/index.ts'
 import type {Slice} from '../slice.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Monday: 'read'
+  }
+}
+
 export const monday: Slice = {
   name: 'monday',
   pages: {under: ['monday'], read: async () => (await import('./monday.routes.ts')).mondayRoutes},

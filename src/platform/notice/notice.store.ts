@@ -4,6 +4,12 @@ import {noun} from '../noun.ts'
 import type {Day} from '../thai/day.ts'
 import type {NoticeToldTable} from './tables.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    NoticeChoice: 'read' | 'keep'
+  }
+}
+
 export const choices = noun('noticeChoice', {
   subject: 'NoticeChoice',
   event: 'account.notice',

@@ -1,6 +1,12 @@
 import type {DefineAbilities} from '../access/ability.ts'
 import type {Role} from '../access/actor.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Register: 'read' | 'keep'
+  }
+}
+
 /** HR keeps the registers of its province, and the Chief of the Provincial Office may read them. */
 export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account') return

@@ -1,5 +1,6 @@
 // How a slice gives its records to the rules.
 import type {Expression} from 'kysely'
+import type {Permissions} from '../access/ability.ts'
 import type {Role} from '../access/actor.ts'
 import type {Reader} from '../db/database.ts'
 import type {Parts} from '../slice.ts'
@@ -15,7 +16,7 @@ export type JudgedSubject = {
   /** Its own rules that judge only the records of a subject that borrows them. */
   leaves?: readonly string[]
   /** Its name in abilities and in the trail, such as `Official`. */
-  record: string
+  record: keyof Permissions
   /**
    * Facts of the given records, or of all in order of id after `after`: `limit` of them, unless fewer are left. They
    * are those of today or, with `on`, of another day, as far as the records tell.

@@ -7,6 +7,13 @@ import {isDay} from '../thai/day.ts'
 import {settingLabel} from './setting.page.ts'
 import {isSettingKey} from './setting.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Setting: 'read' | 'change'
+    Holiday: 'read' | 'change'
+  }
+}
+
 export {firstDaysIn} from './first-days.store.ts'
 export {holidayCalendar} from './holiday.store.ts'
 export {type RecordSource, type Unrecorded, unrecordedOf} from './records-begin.ts'

@@ -2,6 +2,13 @@ import type {Slice} from '../slice.ts'
 import {tableAnswers} from './answer/answer.ts'
 import {sentTables} from './sent/sent.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    SentTable: 'read'
+    TableAnswer: 'read' | 'keep'
+  }
+}
+
 export const tables: Slice = {
   name: 'tables',
   pages: {

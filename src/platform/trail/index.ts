@@ -1,5 +1,11 @@
 import type {Slice} from '../slice.ts'
 
+declare module '../access/ability.ts' {
+  interface Permissions {
+    Reading: 'read'
+  }
+}
+
 export {type TimelineEvent, timelineFor} from './timeline.ts'
 export {latestEvents, newestEvent} from './trail.store.ts'
 export {type TrailProblem, type Verification, verifyTrail} from './verify.ts'

@@ -2,6 +2,12 @@ import type {Reader} from '../../platform/db/database.ts'
 import {noun} from '../../platform/noun.ts'
 import {privacyAddress} from '../privacy.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    ProcessingActivity: 'read' | 'keep'
+  }
+}
+
 export const activitySubject = 'ProcessingActivity'
 export const activitiesAddress = `${privacyAddress}/activities`
 export const activityAddress = (key: string): string => `${activitiesAddress}/${key}`

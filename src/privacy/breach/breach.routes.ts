@@ -1,4 +1,4 @@
-import {canSome} from '../../platform/access/ability.ts'
+import {type Action, canSome} from '../../platform/access/ability.ts'
 import {showDestroyed} from '../../platform/disposal/destroyed.page.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import {filesFor, uploadsOf} from '../../platform/files/index.ts'
@@ -29,7 +29,7 @@ const one = breachAddress(':id')
 const openedOrRest = opening(breaches, breachSubject)
 
 /** A breach that is destroyed has neither steps nor papers. */
-async function opened(ctx: Ctx, parts: Parts, action?: string) {
+async function opened(ctx: Ctx, parts: Parts, action?: Action<'DataBreach'>) {
   const row = await openedOrRest(ctx, parts, action)
   if (row.destroyedOn) throw notFound()
   return row

@@ -2,6 +2,12 @@ import type {Reader} from '../../platform/db/database.ts'
 import {noun} from '../../platform/noun.ts'
 import {breachAddress, breachSubject} from './breach.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    DataBreach: 'read' | 'know' | 'keep'
+  }
+}
+
 /** The officer reads little of the trail himself, so those who do may know of a breach and attach their part of it. */
 export const breaches = noun('dataBreach', {
   subject: breachSubject,

@@ -1,5 +1,5 @@
 import {officialAddress} from '../../personnel/index.ts'
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import {codeOf} from '../../platform/ids.ts'
 import {type Lang, translator} from '../../platform/messages/index.ts'
 import type {Parts} from '../../platform/slice.ts'
@@ -95,7 +95,7 @@ export async function requestsPage(parts: Parts, caller: Caller, before: string 
 
 export function requestPage(row: RequestTable, {ability}: Caller, today: Day, lang: Lang) {
   const [t, address, until] = [translator(lang), requestAddress(row.id), copyUntil(row)]
-  const may = (action: string) => can(ability, action, requestSubject, row)
+  const may = (action: Action<'DataRequest'>) => can(ability, action, requestSubject, row)
   const way = (name: string, href: string, next = false) => ({label: t(`dataRequest.way.${name}`), href, next})
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
   const card = (title: string, values: Record<string, string | null>) => ({

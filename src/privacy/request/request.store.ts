@@ -6,6 +6,12 @@ import {translator} from '../../platform/messages/index.ts'
 import {namesFrom, noun} from '../../platform/noun.ts'
 import {requestAddress, requestSubject} from './request.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    DataRequest: 'read' | 'know' | 'record' | 'answer' | 'redate' | 'copy' | 'ask'
+  }
+}
+
 /**
  * The officer answers; the Chief of the Provincial Office can too, for nobody answers himself. Neither reads the copy:
  * the official takes it, or the head of HR for one who wrote a letter. She also puts right what such a letter asks for.

@@ -17,6 +17,14 @@ import {
   retentionAddress,
 } from './retention.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    RetentionPeriod: 'read' | 'keep'
+    Disposal: 'read' | 'keep'
+    LegalHold: 'read' | 'place' | 'release'
+  }
+}
+
 const approvers = ['governor', 'deputy-governor', 'head-of-office'] as const
 
 /** A role over one agency reads only that agency's, while lists and holds are of the whole province. */

@@ -6,6 +6,12 @@ import {noun} from '../../platform/noun.ts'
 import {bangkokDay, type Day} from '../../platform/thai/day.ts'
 import {type Line, logSubject, startOf} from './traffic.ts'
 
+declare module '../../platform/access/ability.ts' {
+  interface Permissions {
+    TrafficLog: 'read' | 'take'
+  }
+}
+
 /** The administrator takes lines out; others read that he did, and why. */
 export const logs = noun('trafficLog', {
   subject: logSubject,

@@ -1,6 +1,6 @@
 // The steps of an assessment as a whole: begun, drafted, answered, concluded, reported, sent.
 import {proposalForm, readerOf} from '../../audit/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {decisionAddress, proposal} from '../../platform/decision/index.ts'
 import {showIssued} from '../../platform/documents/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
@@ -74,7 +74,7 @@ export function assessmentCourseRoutes(router: Routes, parts: Parts): void {
   router.get(`${one}/letter`, (ctx) => showPaper(ctx as Ctx, parts, 'letter'))
 }
 
-async function visibleFor(ctx: Ctx, parts: Parts, action: string) {
+async function visibleFor(ctx: Ctx, parts: Parts, action: Action<'QualityAssessment'>) {
   const row = await assessmentOf(ctx, parts)
   if (!can(ctx.state.caller.ability, action, 'QualityAssessment', row)) throw forbidden()
   return row

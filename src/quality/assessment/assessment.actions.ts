@@ -1,3 +1,4 @@
+import type {Action} from '../../platform/access/ability.ts'
 import {unlessThere} from '../../platform/db/unless-there.ts'
 import {conflict, invalidField} from '../../platform/refusal.ts'
 import {fiscalYearOf} from '../../platform/thai/fiscal-year.ts'
@@ -15,7 +16,13 @@ import {practicesOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /** @throws Refusal forbidden; invalid at `year` when there is one of this kind already */
-const begin = (work: Work, action: string, row: Given<'qualityAssessment'>, verb: string, more?: More) =>
+const begin = (
+  work: Work,
+  action: Action<'QualityAssessment'>,
+  row: Given<'qualityAssessment'>,
+  verb: string,
+  more?: More,
+) =>
   unlessThere({execute: () => assessments.add(work, action, row, verb, more)}, () =>
     invalidField('year', 'assessment.problem.there', {year: row.fiscalYear}),
   )

@@ -1,5 +1,5 @@
 import type {PageReader, PaperRef} from '../../audit/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import {stateBadge as decisionBadge} from '../../platform/decision/index.ts'
 import {confirmButton} from '../../platform/http/form-page.ts'
 import type {Panel} from '../../platform/slice.ts'
@@ -51,7 +51,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
   const {row, by, scores, steps, ofUnit, actions, earlier, papers, panels, history} = read
   const {ability, lang, t} = reader
   const address = assessmentAddress(row.id)
-  const may = (action: string) => can(ability, action, 'QualityAssessment', row)
+  const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   const name = assessmentName(row, lang, t)
   return {
     title: name,
@@ -86,7 +86,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
 /** The reader's own next step if he has one, otherwise how the assessment stands. */
 function leadOf(read: AssessmentRead, {ability, t}: PageReader) {
   const {row, steps, actions} = read
-  const may = (action: string) => can(ability, action, 'QualityAssessment', row)
+  const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   if (row.state === 'preparing') return steps === null ? 'invited' : row.state
   if (row.state === 'reported') {
     const planned = (actions ?? []).every((each) => !isStanding(each) || isPlanned(each))
@@ -115,7 +115,7 @@ function guideOf({row, steps}: AssessmentRead, {t}: PageReader) {
 function deeds(read: AssessmentRead, {ability, t}: PageReader) {
   const {row, scores} = read
   const address = assessmentAddress(row.id)
-  const may = (action: string) => can(ability, action, 'QualityAssessment', row)
+  const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   const open = isOpen(row)
   const {version} = row
   const scored = !scores.some((each) => lackForDraft(each, read.by.scale))

@@ -5,7 +5,7 @@ import {assessmentAddress, assessmentSubject, selfKind} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /** What the trail tells of an assessment, and of the rows that belong to it. */
-export const toldOf = {subject: assessmentSubject, event: 'quality.assessment'}
+export const toldOf = {subject: assessmentSubject, event: 'quality.assessment'} as const
 
 export const assessments = noun('qualityAssessment', {
   ...toldOf,

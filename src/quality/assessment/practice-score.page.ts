@@ -1,5 +1,5 @@
 import type {PageReader} from '../../audit/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import type {Given} from '../../platform/http/form-route.ts'
@@ -51,7 +51,7 @@ export function practicePage({row, by, of, score, before, earlier, shown, panels
   const {ability, lang, t} = reader
   const {standard, practice} = of
   const address = practiceAddress(row.id, practice.code)
-  const may = (action: string) => can(ability, action, 'QualityAssessment', row)
+  const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   return {
     title: `${practice.code} ${practice[lang]}`,
     crumbs: [...aboveAssessment(row, lang, t), {label: practice.code, href: null}],

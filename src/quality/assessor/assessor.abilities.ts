@@ -12,14 +12,14 @@ export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) =
   const readers = ['governor', 'chief-auditor', 'auditor'] as const
   const reached = {unitId: {$in: units(...readers)}}
   if (has(...readers)) {
-    for (const subject of ['Assessor', 'QualityProgramme']) allow('read', subject, reached)
-    for (const subject of ['QualityAssessment', 'StandardEvidence']) allow('inspect', subject, reached)
+    for (const subject of ['Assessor', 'QualityProgramme'] as const) allow('read', subject, reached)
+    for (const subject of ['QualityAssessment', 'StandardEvidence'] as const) allow('inspect', subject, reached)
   }
   const headed = {unitId: {$in: units('chief-auditor')}}
   if (has('chief-auditor')) {
     allow('keep', 'Assessor', headed)
     allow('sample', 'QualityAssessment', headed)
-    for (const subject of ['QualityProgramme', 'QualityAssessment']) allow('correct', subject, headed)
+    for (const subject of ['QualityProgramme', 'QualityAssessment'] as const) allow('correct', subject, headed)
     allow(['grant', 'revoke'], 'RoleGrant', {...headed, role: 'external-assessor', scopeKind: 'quality-assessment'})
   }
   if (!has('external-assessor')) return
@@ -29,6 +29,6 @@ export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) =
   allow(['read', 'write'], 'AssessorNote', {assessmentId: {$in: assessments}, accountId: actor.accountId})
   if (engagements.length === 0) return
   allow('read', 'Engagement', {id: {$in: engagements}})
-  for (const subject of ['WorkingPaper', 'Ledger']) allow('read', subject, {engagementId: {$in: engagements}})
+  for (const subject of ['WorkingPaper', 'Ledger'] as const) allow('read', subject, {engagementId: {$in: engagements}})
   allow('inspect', 'Finding', {engagementId: {$in: engagements}})
 }

@@ -1,4 +1,4 @@
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {idPattern} from '../../platform/ids.ts'
 import {forbidden, notFound} from '../../platform/refusal.ts'
@@ -11,7 +11,11 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
  * The external assessment at this address. A self-assessment has neither assessors nor a sample. @throws Refusal
  * not-found; forbidden
  */
-export async function externalAssessmentOf(ctx: Ctx, parts: Parts, action?: string): Promise<QualityAssessmentTable> {
+export async function externalAssessmentOf(
+  ctx: Ctx,
+  parts: Parts,
+  action?: Action<'QualityAssessment'>,
+): Promise<QualityAssessmentTable> {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
   const row = idPattern.test(id) ? await assessments.one(parts.db, ability, id) : undefined

@@ -1,5 +1,5 @@
 import {readerOf} from '../../audit/index.ts'
-import {canSome} from '../../platform/access/ability.ts'
+import {type Action, canSome} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {changing, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show} from '../../platform/http/page.ts'
@@ -39,7 +39,7 @@ export function selectionRoutes(router: Routes, parts: Parts): void {
 }
 
 /** The assessment, for those who may know its assessors. The assessors themselves may not read the register. */
-async function teamOf(ctx: Ctx, parts: Parts, action?: string) {
+async function teamOf(ctx: Ctx, parts: Parts, action?: Action<'QualityAssessment'>) {
   if (!canSome(ctx.state.caller.ability, 'read', assessorSubject)) throw notFound()
   return externalAssessmentOf(ctx, parts, action)
 }

@@ -1,4 +1,5 @@
 import {attachAll} from '../../audit/index.ts'
+import type {Action} from '../../platform/access/ability.ts'
 import type {Upload} from '../../platform/http/context.ts'
 import {conflict, forbidden, invalidField} from '../../platform/refusal.ts'
 import {assertUnchanged} from '../../platform/with-events.ts'
@@ -13,7 +14,12 @@ import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts
  * Locks an open improvement for a change. @throws Refusal not-found; forbidden; conflict when it is over or was changed
  * meanwhile
  */
-async function standing(work: Work, id: string, action: string, version: number): Promise<ImprovementActionTable> {
+async function standing(
+  work: Work,
+  id: string,
+  action: Action<'ImprovementAction'>,
+  version: number,
+): Promise<ImprovementActionTable> {
   const row = await improvements.held(work, id, action, null)
   if (!isStanding(row)) throw conflict('improvement.problem.over')
   assertUnchanged(row, version)

@@ -1,5 +1,5 @@
 import type {PageReader} from '../../audit/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {filesFor} from '../../platform/files/index.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import type {Given} from '../../platform/http/form-route.ts'
@@ -62,7 +62,7 @@ export function improvementPage(
 ) {
   const {ability, lang, t} = reader
   const address = improvementAddress(row.id)
-  const may = (action: string) => isStanding(row) && can(ability, action, 'ImprovementAction', row)
+  const may = (action: Action<'ImprovementAction'>) => isStanding(row) && can(ability, action, 'ImprovementAction', row)
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   const fact = (label: string, value: string | null, href: string | null = null) => ({
     label: t(`improvement.fact.${label}`),

@@ -1,5 +1,5 @@
 import {readerOf, uploadsOf} from '../../audit/index.ts'
-import {can, canSome} from '../../platform/access/ability.ts'
+import {type Action, can, canSome} from '../../platform/access/ability.ts'
 import {filesForMany} from '../../platform/files/index.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {changing, formRoute, type Given} from '../../platform/http/form-route.ts'
@@ -80,7 +80,12 @@ async function actionOf(ctx: Ctx, parts: Parts): Promise<ImprovementActionTable>
 }
 
 /** An improvement that is over has no forms; but a form refused for that reason is shown with what was typed. */
-async function standing(ctx: Ctx, parts: Parts, action: string, given: Given): Promise<ImprovementActionTable> {
+async function standing(
+  ctx: Ctx,
+  parts: Parts,
+  action: Action<'ImprovementAction'>,
+  given: Given,
+): Promise<ImprovementActionTable> {
   const row = await actionOf(ctx, parts)
   if (!can(ctx.state.caller.ability, action, 'ImprovementAction', row)) throw forbidden()
   if (given.values === null && !isStanding(row)) throw conflict('improvement.problem.over')

@@ -6,7 +6,7 @@ import {withEvents} from '../../platform/with-events.ts'
 import {improvementAddress, improvementSubject} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
-const told = {subject: improvementSubject, event: 'quality.improvement'}
+const told = {subject: improvementSubject, event: 'quality.improvement'} as const
 
 export const improvements = noun('improvementAction', {
   ...told,

@@ -1,5 +1,5 @@
 import {engagementAddress, type PageReader, type ToldEngagement} from '../../audit/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {FieldDefinition} from '../../platform/http/form.ts'
 import {formPage} from '../../platform/http/form-page.ts'
 import type {Given} from '../../platform/http/form-route.ts'
@@ -26,7 +26,8 @@ const stratumWords = (strata: EngagementSampleTable['strata'], stratum: string, 
 /** `/audit/quality/assessments/:id/sample` */
 export function samplePage({assessment, sample, rows, engagements}: Read, {ability, lang, t}: PageReader) {
   const address = sampleAddress(assessment.id)
-  const may = (action: string) => !isCompleted(assessment) && can(ability, action, assessmentSubject, assessment)
+  const may = (action: Action<'QualityAssessment'>) =>
+    !isCompleted(assessment) && can(ability, action, assessmentSubject, assessment)
   const draw = may('sample') ? `${address}/new` : null
   const shown = rows.flatMap((row) => {
     const engagement = engagements.get(row.engagementId)

@@ -1,5 +1,5 @@
 import {completedEngagements, engagementsById, readerOf} from '../../audit/index.ts'
-import {can} from '../../platform/access/ability.ts'
+import {type Action, can} from '../../platform/access/ability.ts'
 import type {Ctx} from '../../platform/http/context.ts'
 import {changing, formRoute, type Given} from '../../platform/http/form-route.ts'
 import {show} from '../../platform/http/page.ts'
@@ -59,7 +59,7 @@ async function showSample(ctx: Ctx, parts: Parts): Promise<void> {
   show(ctx, parts, 'quality/sample/show', samplePage(read, readerOf(ctx, parts)))
 }
 
-async function openAssessment(ctx: Ctx, parts: Parts, action: string, {values}: Given) {
+async function openAssessment(ctx: Ctx, parts: Parts, action: Action<'QualityAssessment'>, {values}: Given) {
   const assessment = await externalAssessmentOf(ctx, parts, action)
   if (values === null && isCompleted(assessment)) throw conflict('assessor.problem.completed')
   return assessment

@@ -7,6 +7,12 @@ import type {ConditionSource} from '../../../src/platform/access/conditions.ts'
 import {branches, reaches, visible} from '../../../src/platform/access/visible.ts'
 import {freshDatabase} from '../../support/database.ts'
 
+declare module '../../../src/platform/access/ability.ts' {
+  interface Permissions {
+    Thing: 'read'
+  }
+}
+
 type Row = {id: number; unitId: string | null; status: string | null; rank: number | null}
 
 // biome-ignore lint/suspicious/noExplicitAny: a table of this test alone

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type Ability, can} from '../../../src/platform/access/ability.ts'
+import {type Ability, type Action, can, type Subject} from '../../../src/platform/access/ability.ts'
 import {type Role, roles} from '../../../src/platform/access/actor.ts'
 import {type Mandate, mandateKinds, offices} from '../../../src/platform/access/mandate.ts'
 import {visible} from '../../../src/platform/access/visible.ts'
@@ -65,8 +65,8 @@ type Filled = Awaited<ReturnType<typeof filled>>
 async function listed(
   parts: Parts,
   ability: Ability,
-  action: string,
-  subject: string,
+  action: Action,
+  subject: Subject,
   table: Filled[keyof Filled]['table'],
 ) {
   const rows = await parts.db
@@ -90,7 +90,8 @@ async function compare(
 ): Promise<{wrong: string[]; allowed: number}> {
   const wrong: string[] = []
   let allowed = 0
-  for (const [subject, {table, rows, actions}] of Object.entries(all))
+  for (const subject of ['Decision', 'DecisionStep', 'Mandate'] as const) {
+    const {table, rows, actions} = all[subject]
     for (const action of actions) {
       const may = (rows as readonly {id: string}[])
         .filter((row) => can(ability, action, subject, row))
@@ -99,6 +100,7 @@ async function compare(
       allowed += may.length
       if (may.sort().join() !== shown.join()) wrong.push(`${who}: ${action} ${subject}`)
     }
+  }
   return {wrong, allowed}
 }
 

@@ -1,3 +1,4 @@
+import type {Action} from '../../../platform/access/ability.ts'
 import {type Ended, propose, withdrawReturned} from '../../../platform/decision/index.ts'
 import {keepIssued} from '../../../platform/documents/index.ts'
 import {problemAt} from '../../../platform/http/between-fields.ts'
@@ -92,7 +93,7 @@ export async function proposeWithdrawal(work: Work, id: string, given: {reason: 
 type Held = {engagement: EngagementTable; finding: FindingTable; edition: FindingEditionTable}
 
 /** An edition with its finding and engagement, all locked. @throws Refusal not-found, forbidden */
-async function heldEdition(work: Work, id: string, action: string): Promise<Held> {
+async function heldEdition(work: Work, id: string, action: Action<'Engagement'>): Promise<Held> {
   const seen = await findings.one(work.db, work.ability, (await editionById(work.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
   const engagement = await engagementFor(work, seen.engagementId, action, null)
@@ -100,7 +101,12 @@ async function heldEdition(work: Work, id: string, action: string): Promise<Held
   return {engagement, finding, edition: await editions.locked(work, id, null)}
 }
 
-async function proposedEdition(work: Work, id: string, action: string, version: number | null): Promise<Held> {
+async function proposedEdition(
+  work: Work,
+  id: string,
+  action: Action<'Engagement'>,
+  version: number | null,
+): Promise<Held> {
   const held = await heldEdition(work, id, action)
   if (!isProposed(held.edition)) throw conflict('edition.problem.notProposed')
   if (version !== null) assertUnchanged(held.edition, version)

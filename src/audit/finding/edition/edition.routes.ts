@@ -1,4 +1,4 @@
-import {can} from '../../../platform/access/ability.ts'
+import {type Action, can} from '../../../platform/access/ability.ts'
 import {decisionAddress, proposal} from '../../../platform/decision/index.ts'
 import {showIssued} from '../../../platform/documents/index.ts'
 import type {Ctx} from '../../../platform/http/context.ts'
@@ -166,7 +166,7 @@ async function showEdition(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
 async function placeBelow(
   ctx: Ctx,
   parts: Parts,
-  action: string,
+  action: Action<'Engagement'>,
   {values}: Given,
   fits: typeof lacksLetter = isProposed,
 ) {

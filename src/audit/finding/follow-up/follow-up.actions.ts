@@ -1,3 +1,4 @@
+import type {Action} from '../../../platform/access/ability.ts'
 import {type Attached, attachAll} from '../../../platform/files/index.ts'
 import type {Upload} from '../../../platform/http/context.ts'
 import {conflict, forbidden, invalidField, notFound, Refusal} from '../../../platform/refusal.ts'
@@ -27,7 +28,12 @@ type Followed = FindingTable & Pick<FindingRow, 'responseDueOn'>
  * The finding, locked, for an auditor who may do this.
  * @throws Refusal not-found, forbidden; conflict: changed meanwhile
  */
-export async function findingToFollow(work: Work, id: string, action: string, version: number): Promise<Followed> {
+export async function findingToFollow(
+  work: Work,
+  id: string,
+  action: Action<'Finding'>,
+  version: number,
+): Promise<Followed> {
   const seen = await findingFor(work.db, work.ability, 'inspect', id)
   if (!seen) throw notFound()
   work.require(action, 'Finding', seen)

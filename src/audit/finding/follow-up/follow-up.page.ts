@@ -1,4 +1,4 @@
-import {can} from '../../../platform/access/ability.ts'
+import {type Action, can} from '../../../platform/access/ability.ts'
 import {filesForMany, type ShownFile} from '../../../platform/files/index.ts'
 import {type Translate, translator} from '../../../platform/messages/index.ts'
 import type {Message} from '../../../platform/refusal.ts'
@@ -25,7 +25,7 @@ type Read = {
 export function followUpPanel({finding, responses, steps, files}: Read, {ability, lang, today, t}: PageReader) {
   const address = findingAddress(finding.id)
   const open = isFollowedUp(finding)
-  const way = (action: string, end: string, holds: boolean) =>
+  const way = (action: Action<'Finding'>, end: string, holds: boolean) =>
     holds && can(ability, action, 'Finding', finding) ? `${address}/${end}` : null
   const waiting = notHeard(finding, today)
   const due = dueWords(finding, today, t)

@@ -1,4 +1,4 @@
-import {can} from '../../../platform/access/ability.ts'
+import {type Action, can} from '../../../platform/access/ability.ts'
 import {uploadsOf} from '../../../platform/files/index.ts'
 import type {Ctx} from '../../../platform/http/context.ts'
 import type {FieldDefinition} from '../../../platform/http/form.ts'
@@ -22,7 +22,7 @@ import {closure, extensionDecision, followedUp, isFollowedUp, notHeard, reopenin
 type Way = {
   /** The last part of the address. */
   end: 'follow-ups' | 'extension' | 'verification' | 'closure' | 'reopening'
-  action: string
+  action: Action<'Finding'>
   /** Why the form does not open, if submitting it could not succeed. */
   blocked(finding: FindingRow, today: Day): Message | null
   /** `hasFiles`: the agency has sent evidence already. */

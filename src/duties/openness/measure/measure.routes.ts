@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import {provinceUnit} from '../../../compliance/index.ts'
 import {directoryFor, isGroup} from '../../../personnel/index.ts'
-import {can} from '../../../platform/access/ability.ts'
+import {type Action, can} from '../../../platform/access/ability.ts'
 import type {Ctx} from '../../../platform/http/context.ts'
 import {
   choice,
@@ -96,7 +96,7 @@ export function measureRoutes(router: Routes, parts: Parts): void {
 const yearsKept = 20
 
 /** This year where none is named. @throws Refusal not-found */
-async function askedIn(ctx: Ctx, {db, clock}: Parts, action: string, yearsAhead = 1) {
+async function askedIn(ctx: Ctx, {db, clock}: Parts, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
   const [unitId, now] = [await provinceUnit(db), fiscalYearOf(clock.today())]
   const year = Number(queryOf(ctx).year ?? now)
   const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsKept

@@ -10,6 +10,13 @@ import type {Caller} from '../../../platform/work.ts'
 import {insiders} from '../../duty.store.ts'
 import {keepersOf} from '../../duty.ts'
 
+declare module '../../../platform/access/ability.ts' {
+  interface Permissions {
+    IntegrityMeasure: 'read' | 'keep'
+    ItaResult: 'read' | 'keep'
+  }
+}
+
 export const plans = ['anti-corruption', 'integrity'] as const
 export type Plan = (typeof plans)[number]
 export const resultParts = ['iit', 'eit', 'oit', 'total'] as const
@@ -46,7 +53,8 @@ export type Measure = OfYear & {
 /** As it was announced, in hundredths of a point. */
 export type Result = OfYear & Record<(typeof resultParts)[number], number> & {analysis: string | null}
 
-export const [measureSubject, resultSubject] = ['IntegrityMeasure', 'ItaResult'] as const
+export const measureSubject = 'IntegrityMeasure'
+export const resultSubject = 'ItaResult'
 
 export const measuresAddress = '/duties/measures'
 export const measuresOfYear = (year: number): string => `${measuresAddress}?year=${year}`
@@ -65,7 +73,7 @@ export const measures = noun('integrityMeasure', {
     words: 'measure',
     href: measureAddress,
     abilities({allow, provinces}) {
-      for (const subject of [measureSubject, resultSubject]) {
+      for (const subject of [measureSubject, resultSubject] as const) {
         allow('read', subject, {unitId: {$in: provinces(...insiders)}})
         allow('keep', subject, {unitId: {$in: provinces(...keepersOf.openness)}})
       }

@@ -1,6 +1,6 @@
 // Decides which officials a list shows: those the reader may see, narrowed by the filter.
 
-import type {Ability} from '../../../platform/access/ability.ts'
+import type {Ability, Action} from '../../../platform/access/ability.ts'
 import {branches, branchesOf} from '../../../platform/access/visible.ts'
 import {ungrouped} from '../../../platform/thai/digits.ts'
 import {searchText} from '../../../platform/thai/search-key.ts'
@@ -36,7 +36,7 @@ export function scopeOf(ability: Ability, action: 'read' | 'export' | 'correct')
   return scope
 }
 
-function readScope(ability: Ability, action: string): Omit<Scope, 'key'> {
+function readScope(ability: Ability, action: Action<'Official'>): Omit<Scope, 'key'> {
   const all = ability.rulesFor(action, 'Official')
   // nobody may correct his own file; whoever lists officials to correct must leave out the reader himself
   const rules = action === 'correct' ? all.filter(({inverted}) => !inverted) : all
